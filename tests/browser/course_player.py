@@ -52,7 +52,7 @@ class CoursePlayer(Learner):
         self.wait_for_server()
         self.wait_for_lab()
         self.visitor.sync()
-        self.page.locator("#place[aria-busy=false]").wait_for(state="attached")
+        self.page.locator("[data-busy=''] #place[aria-busy=false]").wait_for(state="attached")
         self.visitor.wait_for_redraw()
 
     def _continue(self) -> None:

@@ -1,6 +1,7 @@
 // Gives tests control of lab time. Playwright runs this before the page's own scripts.
 //
-// Requests go through the page's own WebSocket, so the lab handles them after everything that the page sent earlier.
+// Requests go through the page's own WebSocket, once its input queue is empty, so the lab handles them after the
+// user's earlier input.
 
 globalThis.labControl = (() => {
   const RESEND_MS = 3_000;
@@ -52,6 +53,14 @@ globalThis.labControl = (() => {
       });
       onMessage = () => {};
     }
+  }
+
+  /** Wait until the page is busy for none of these reasons (workspace/page.tsx). */
+  async function idle(...reasons) {
+    const { body } = globalThis.document;
+    const observer = new globalThis.MutationObserver(() => onMessage());
+    observer.observe(body, { attributeFilter: ["data-busy"] });
+    await waitFor(() => !reasons.some((reason) => body.dataset.busy?.includes(reason))).finally(() => observer.disconnect());
   }
 
   const request = (pace) => order({ pace });
@@ -140,6 +149,7 @@ globalThis.labControl = (() => {
     drawn,
     async run(name, args, timeoutMs) {
       deadline = realNow() + timeoutMs;
+      await idle("input");
       await commands[name](...args);
       await drawn();
       return lab.at;

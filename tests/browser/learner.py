@@ -49,7 +49,8 @@ class Learner:
 
     def wait_for_server(self) -> None:
         """Wait until the server has responded to everything that the learner did."""
-        expect(self.page.locator("#column[aria-busy=false]")).to_be_attached()
+        idle = "body[data-busy]:not([data-busy~=input], [data-busy~=server])"
+        expect(self.page.locator(idle)).to_be_attached()
 
     def fast_forward(self, step: str, stop: str = "end") -> None:
         """Advance the lab to a stop in a step's run phase, instead of waiting for the lesson to get there."""

@@ -98,26 +98,6 @@ def check_the_terminal_has_the_whole_lesson_but_no_patch(learner: Learner) -> No
     expect(earlier).to_be_visible()
 
 
-def test_a_slow_network_loses_neither_of_two_presses(visit: Visit) -> None:
-    visitor, held = visit("ko"), []
-    # A command waits for these translations before it's sent.
-    visitor.page.add_init_script("AbortSignal.timeout = () => new AbortController().signal")
-    visitor.page.route("**/terminal/ko.json", lambda route: held.append(route), times=1)
-    learner = Learner(visitor, "why-three-not-four")
-    expect(learner.page.locator("[data-power=cp-3]")).to_be_enabled()
-    learner.page.locator("[data-power=cp-3]").press("Enter")
-    visitor.wait_until(lambda: held, lambda: "the command never started")
-    learner.page.evaluate("""() => {
-      const now = performance.now.bind(performance);
-      performance.now = () => now() + 3000;
-    }""")
-
-    learner.page.locator("[data-power=cp-4]").press("Enter")
-    held[0].continue_()
-
-    expect(learner.column).to_have_attribute("data-at", "limit/after")
-
-
 def test_a_lesson_survives_a_reload_and_killed_servers(visit: Visit, site: Site) -> None:
     learner = Learner(visit())
     learner.wait_for_phase("do")

@@ -40,3 +40,15 @@ test("a record that is refused isn't sent again", async (context) => {
 test("a record that keeps failing doesn't block the submission", async (context) => {
   assert.equal((await postsAfter(context, Array(10).fill(500))).at(-1).do, "submit");
 });
+
+test("Submit waits for a command that was entered before it", async ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout"] });
+  const events = [];
+  mock.method(globalThis, "fetch", async () => events.push("submit") && { status: 200, json: async () => STATE });
+  const attempt = new Attempt("/1", STATE, { failed() {} });
+
+  attempt.inputs.add(() => new Promise(setImmediate).then(() => events.push("command")));
+  await attempt.act("submit");
+
+  assert.deepEqual(events, ["command", "submit"]);
+});

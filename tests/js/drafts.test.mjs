@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 
+import { InputQueue } from "../../static/js/core/input-queue.ts";
 import { guardUnsavedEdits } from "../../static/js/pages/task/save-guard.ts";
 import { Drafts } from "../../static/js/workspace/editor/drafts.ts";
 
@@ -48,7 +49,7 @@ test("an earlier release's draft is found, and doesn't outlive the tab once it's
 test("a task warns again about unsaved edits after it has let one try through", async (context) => {
   context.mock.timers.enable();
   globalThis.document = { addEventListener() {}, getElementById: () => ({}) };
-  const mayProceed = guardUnsavedEdits({ unsavedNames: ["a"], text: "too large", async save() {} }, () => {});
+  const mayProceed = guardUnsavedEdits({ unsavedNames: ["a"], text: "too large", async save() {} }, new InputQueue(), () => {});
 
   assert.deepEqual([await mayProceed(), await mayProceed(), await mayProceed()], [false, true, false]);
 });

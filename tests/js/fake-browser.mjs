@@ -29,6 +29,14 @@ export function fakeBrowser({ mock }) {
   }
 
   mock.timers.enable({ apis: ["setTimeout", "setInterval"] });
+  // A module may still hold a timer from an earlier test. Asked to clear it, Node's mock drops one of this test's timers.
+  const [timers, { setTimeout: set, clearTimeout: clear }] = [new WeakSet(), globalThis];
+  globalThis.clearTimeout = (timer) => timers.has(timer) && clear(timer);
+  globalThis.setTimeout = (...args) => {
+    const timer = set(...args);
+    timers.add(timer);
+    return timer;
+  };
   mock.method(performance, "now", () => now);
   Object.assign(globalThis, {
     WebSocket,

@@ -32,7 +32,7 @@ test("an act names the place that it is about, and the page shows what the serve
 
   await run.act("next");
 
-  assert.deepEqual(sent, [{ at: "friday/say", do: "next" }]);
+  assert.deepEqual(sent, [{ at: "friday/say", do: "next", action_id: sent[0].action_id }]);
   assert.equal(run.place, "plug/predict");
 });
 
@@ -82,38 +82,34 @@ test("lit is what is spoken of, what is to be used, or what the stop is about", 
   assert.deepEqual(light("wait", "see", { wrong: true }), ["service/pay"]);
 });
 
-test("what comes true while an act is on its way is heard after it, once", async () => {
-  const [run] = a_run(stateAt("plug", "do", { lesson: "dark" }), stateAt("plug", "do", { lesson: "dark" }));
-  const watch = { id: "dark/plug/do", came: { goal: { at: 5 } } };
-
-  const answered = run.act("hint", { n: 3 });
-  const meanwhile = run.hears(watch);
-  await answered;
-
-  assert.deepEqual([meanwhile, run.hears(watch), run.hears(watch)], [false, true, false]);
-});
-
-test("of two things that came true at once each is heard", () => {
-  const [run] = a_run(stateAt("wait", "run", { lesson: "dark" }));
+test("two stops that the lab reached at once are passed one by one", async () => {
+  const state = stateAt("wait", "run", { lesson: "dark" });
+  const [run] = a_run(state, state, state);
   const watch = { id: "dark/wait/run", came: { "not-ready": { at: 5 }, end: { at: 5 } } };
 
-  assert.deepEqual([run.hears(watch), run.hears(watch), run.hears(watch)], [true, true, false]);
+  for (const isBehind of [true, false]) {
+    await run.passStop(() => run.act("next"));
+    assert.equal(run.isBehind(watch), isBehind);
+  }
 });
 
-test("what came true is told again where the server could not go on yet, and in another lab anew", async () => {
-  const lab = (id) => ({ lesson: "dark", lab: { id } });
-  const refused = { key: "moment-unknown", params: {} };
-  const [run] = a_run(stateAt("plug", "do", lab("a")), { status: 409, body: { refused } });
+test("a goal stays due after a refusal, and is due again in another lab", async () => {
+  const inLab = (id) => stateAt("plug", "do", { lesson: "dark", lab: { id } });
+  const [run] = a_run(inLab("a"), { status: 409, body: { refused: { key: "lab-frozen" } } }, inLab("a"));
   const watch = { id: "dark/plug/do", came: { goal: { at: 5 } } };
 
-  assert.equal(run.hears(watch), true);
-  await run.act("next");
-  const isTold = run.hears(watch);
-  const wait = run.again(watch);
+  for (const isBehind of [true, false]) {
+    await run.passStop(() => run.act("next"));
+    assert.equal(run.isBehind(watch), isBehind);
+  }
+  run.state = inLab("b");
+  assert.equal(run.isBehind(watch), true);
+});
 
-  assert.deepEqual([isTold, wait, run.hears(watch), run.hears(watch)], [false, 1_000, true, false]);
-  run.state = stateAt("plug", "do", lab("b"));
-  assert.equal(run.hears(watch), true);
+test("no report from the lab leaves an explanation", () => {
+  const [run] = a_run(stateAt("plug", "after", { lesson: "dark" }));
+
+  assert.equal(run.isBehind({ id: "dark/plug/after", came: { goal: { at: 5 } } }), false);
 });
 
 test("the time between two marks is rounded down, like the durations in a lesson's text", () => {

@@ -157,15 +157,29 @@ test("the blue button stays pressed until the class has moved on", async (contex
   assert.equal(room.isPending("next"), false);
 });
 
-test("the blue button works as soon as the class has moved on, even if the last press has no response yet", (context) => {
+test("the blue button works as soon as the class has moved on, even if the last press has no response yet", async (context) => {
   const { room, socket } = openRoom(context);
-  room.next();
+  const first = room.next();
   room.next();
   socket.receive({ t: "state", n: 5 });
 
   room.next();
+  socket.receive({ t: "done", id: socket.sent[0].id });
+  await first;
 
   assert.deepEqual(socket.sent.map(({ n }) => n), [4, 5]);
+});
+
+test("input after a class's rewind waits for the new lab", async (context) => {
+  const { room, socket } = openRoom(context);
+  room.act("revisit", { time: 1 });
+  const labOfNextInput = room.inputs.add(() => room.state.lab?.id);
+
+  socket.receive({ t: "done", id: socket.sent[0].id });
+  await new Promise(setImmediate);
+  socket.receive({ t: "state", lab: { id: "fork" } });
+
+  assert.equal(await labOfNextInput, "fork");
 });
 
 test("going offline is noticed immediately, and the next connection resends what had no response", (context) => {

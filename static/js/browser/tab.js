@@ -119,7 +119,7 @@ export class Tab {
   /** Send the visit and return its command's ID. If a class has frozen the lab, a page can still be looked at. */
   async #send(navigation) {
     try {
-      return await this.lab.order({ do: "visit", navigation });
+      return await this.lab.enter({ do: "visit", navigation });
     } catch (problem) {
       if (navigation.form !== null) throw problem;
       return "";

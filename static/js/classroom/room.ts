@@ -1,8 +1,10 @@
 // The connection to a class. Its state always arrives whole, so a lost message does no harm.
 
+import { untracked } from "@preact/signals";
 import { wallTime } from "../core/clock.ts";
+import { InputQueue } from "../core/input-queue.ts";
 import type { Reason } from "../core/lab.ts";
-import { tracked } from "../core/signals.ts";
+import { tracked, until } from "../core/signals.ts";
 import { type Connection, Socket } from "../core/socket.ts";
 import { because } from "../words.js";
 import type { ClassState, LabLink, Mirror, Student, You } from "./types.ts";
@@ -11,6 +13,8 @@ import type { ClassState, LabLink, Mirror, Student, You } from "./types.ts";
 const HEARTBEAT_MS = 4_000;
 const ERROR_SHOWN_MS = 6_000;
 const STAGGER_MS_PER_STUDENT = 15;
+/** These depend on the shared lab, so they wait for the input that came before them. */
+const LAB_ACTIONS = ["ask", "bookmark", "copy", "go", "jump", "next", "return", "revisit", "skip"];
 
 export const EMPTY_MIRROR: Mirror = {
   view: "",
@@ -48,6 +52,8 @@ export class Room<State extends ClassState | null = ClassState> {
   /** Why the last action was refused, for a few seconds. */
   @tracked accessor error = "";
   @tracked accessor connection: Connection = "connecting";
+  readonly inputs = new InputQueue();
+  @tracked accessor #pending: { do: string; n?: number }[] = [];
   readonly address: string;
   readonly socket: Socket<ClassMessage>;
   /** The last step that this screen advanced from. */
@@ -84,10 +90,23 @@ export class Room<State extends ClassState | null = ClassState> {
     this.#errorTimer = setTimeout(() => (this.error = ""), ERROR_SHOWN_MS);
   }
 
-  /** Send an action, and resolve to whether it was applied. */
-  act(action: string, fields: object = {}): Promise<boolean> {
+  /** Send an action, and resolve to whether it was applied. If `fields` is a function, it's called in the action's turn. */
+  async act(action: string, fields: object | (() => object | undefined) = {}): Promise<boolean> {
+    const message = { do: action, ...fields };
+    const rewinds = action === "revisit";
+    const send = async () => {
+      const lab = this.state?.lab?.id;
+      const body = typeof fields === "function" ? fields() : fields;
+      const isApplied = body && (await this.send(action, body));
+      // The new lab arrives after the response.
+      if (isApplied && rewinds) await until(() => this.state?.lab?.id !== lab);
+      return isApplied;
+    };
     this.error = "";
-    return this.send(action, fields);
+    this.#pending = [...untracked(() => this.#pending), message];
+    const isApplied = await (LAB_ACTIONS.includes(action) ? this.inputs.add(send, { rewinds }) : send());
+    this.#pending = this.#pending.filter((other) => other !== message);
+    return Boolean(isApplied);
   }
 
   /** Like `act`, for messages that nobody pressed a button for: an earlier error stays on screen. */
@@ -108,7 +127,7 @@ export class Room<State extends ClassState | null = ClassState> {
   }
 
   isPending(action: string): boolean {
-    const pending = (this.socket.pending as { do: string; n?: number }[]).filter((message) => message.do === action);
+    const pending = this.#pending.filter((message) => message.do === action);
     if (action !== "next") return pending.length > 0;
     // The next step can arrive before the response to the press that led to it.
     return this.#completedStep === this.state?.n || pending.some(({ n }) => n === this.state?.n);

@@ -41,3 +41,5 @@ export function wallTime(): number {
   wallClock.watch();
   return Date.now();
 }
+
+export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

@@ -28,9 +28,12 @@ export interface SentCommand {
   stderr?: string;
 }
 
-/** The state of a kubectl command that a button ran. */
+/** The state of a session, and its output from some line on. */
 export interface Progress {
   done: boolean;
+  /** Whether it may take long or never end (simulation/terminal/sessions/blocking.py). */
+  blocked: boolean;
+  next: number;
   exit_code: number | null;
   waiting: Reason | null;
   lines: { stream: string; text: string }[];
@@ -62,6 +65,10 @@ export class Commands {
       state: "asked",
       at: performance.now(),
     });
+  }
+
+  remove(id: string): void {
+    this.all = new Map([...this.all].filter(([other]) => other !== id));
   }
 
   dismiss(place: string): void {

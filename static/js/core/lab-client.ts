@@ -5,7 +5,10 @@
 import { effect } from "@preact/signals";
 import { learnDetail } from "./detail.js";
 import { apply } from "../state/fold.js";
+import { t } from "../words.js";
+import { sleep } from "./clock.ts";
 import { KUBECTL_VERBS, type Progress, type SentCommand } from "./commands.ts";
+import { InputQueue, type Turn, newInputId } from "./input-queue.ts";
 import type { Pace, Reason, Watch } from "./lab.ts";
 import type { RaftMessage, State } from "./rows.ts";
 import { tracked } from "./signals.ts";
@@ -21,7 +24,10 @@ const ACK_EVERY_FRAMES = 10;
 const RESYNC_INTERVAL_MS = 1_000;
 /** The time to read that a lab is gone, before the page moves on. */
 const GONE_NOTICE_MS = 3_000;
-const PROGRESS_POLL_MS = 500;
+/** Most writes finish in the lab's next turn. */
+const POLL_MS = { first: 40, max: 300 };
+/** Every move of a slider is journaled, so its moves merge for this long. */
+const SLIDER_REST_MS = 150;
 
 export type { Watch };
 type Position = { epoch: number; seq: number };
@@ -41,6 +47,10 @@ type LabMessage =
   | { t: "moment"; id: string };
 
 interface Options {
+  /** The page's input queue, if that outlasts this lab. */
+  inputs?: InputQueue;
+  /** Wait for a lab that is on its way. */
+  ready?(): Promise<void>;
   /** The user's role until the lab confirms it. Without one, the user counts as the owner. */
   role?: string;
   /** Another lab has replaced this one. */
@@ -57,15 +67,29 @@ interface Options {
 /** A class counts the commands that students run in their copies. */
 export const announceCommand = (): unknown => document.dispatchEvent(new Event("command-sent"));
 
+export class LabReplaced extends Error {
+  constructor() {
+    super(t("The command stopped because the lab was reset."));
+  }
+}
+
 export class Lab {
+  readonly inputs: InputQueue;
   readonly store: Store;
   readonly subscription = new Subscription(this);
+  /** Why the latest press that has no outcome in the store ended. The banner shows it. */
+  @tracked accessor refusal: Error | null = null;
   /** This page has sent a command or a change of pace. */
   onOrder?: (order: { do?: string; pace?: { step?: boolean } }) => void;
   @tracked accessor #socket: Socket<LabMessage>;
   readonly #stopFollowing: () => void;
   /** The last frame that was applied. */
   #position: Position | null = null;
+  /** Aborted when another lab takes this one's place. */
+  #lifetime = new AbortController();
+  @tracked accessor #isMoving = false;
+  #successor?: Lab;
+  #sleepingPolls = 0;
   #ackedSeq = 0;
   #resyncedAt = -Infinity;
   /** An exam's lab refuses to send its history. */
@@ -75,6 +99,7 @@ export class Lab {
     public address: string,
     private readonly options: Options,
   ) {
+    this.inputs = options.inputs ?? new InputQueue();
     this.store = new Store(
       options.role ?? "owner",
       (question) => this.ask(question),
@@ -84,9 +109,9 @@ export class Lab {
     this.#stopFollowing = effect(() => this.store.opened.follow());
   }
 
-  /** How many commands and changes of pace have no response yet. */
-  get pendingCommands(): number {
-    return this.#socket.pending.filter((message) => "do" in message || "pace" in message).length;
+  /** Whether the picture is about to be replaced by an earlier one. */
+  get isStale(): boolean {
+    return this.inputs.isRewinding || this.#isMoving || this.store.past.isLoading;
   }
 
   /** Ask a question. A refusal rejects with `{ reason }`. */
@@ -101,7 +126,7 @@ export class Lab {
     return answer;
   }
 
-  /** Send a command or a change of pace. It resolves with its id once it has been applied. */
+  /** Send a command or a change of pace immediately. It resolves with its id once it has been applied. */
   async order<Answer = string>(command: object, id = newId()): Promise<Answer> {
     const request = this.#socket.request(command, id);
     if (!("ask" in command)) {
@@ -114,24 +139,75 @@ export class Lab {
     return (response.t === "answer" ? response.body : response.t === "moment" ? response : id) as Answer;
   }
 
-  /** Send a button's command, and record its progress in the store. It resolves when the command has ended, even if it failed. */
+  /** Like `order`, after the user's earlier input. */
+  enter(command: object): Promise<string | undefined> {
+    return this.inputs.add((turn) => {
+      const lab = this.#latest;
+      return lab.unlessReplaced(lab.order(command, turn.nextId()));
+    });
+  }
+
+  /** Queue a button's command, and record its progress in the store. It resolves when the command has ended, even if it failed. */
   async press(command: SentCommand["command"], place: string): Promise<void> {
-    const { commands } = this.store;
-    const id = newId();
-    const applied = this.order(command, id);
+    const id = newInputId();
+    const wasLocked = this.store.isLocked;
+    const slider = command.do === "load" ? place : undefined;
     announceCommand();
     this.options.pressed?.(command);
-    commands.add(id, place, command);
-    try {
-      await applied;
-      if (KUBECTL_VERBS.includes(command.do)) await this.#followKubectl(id);
-    } catch (error) {
-      commands.settle(id, "refused", (error as { reason: Reason }).reason);
+    this.store.commands.add(id, place, command);
+    const send = async (turn: Turn) => {
+      try {
+        if (this.options.ready) await this.options.ready();
+        const lab = this.#latest;
+        if (lab.store.isLocked && !wasLocked)
+          throw new Error(t("The lesson moved on first, so your last click wasn’t applied."));
+        // An undo may have emptied the list since the press.
+        if (!lab.store.commands.all.has(id)) lab.store.commands.add(id, place, command);
+        await lab.unlessReplaced(lab.#sendPress(command, id, turn));
+        if (slider) await sleep(SLIDER_REST_MS);
+        return true;
+      } catch (error) {
+        const { reason } = error as { reason?: Reason };
+        if (reason) this.#latest.store.commands.settle(id, "refused", reason);
+        else this.#latest.refusal = error as Error;
+        return Boolean(reason);
+      }
+    };
+    const hasOutcome = await this.inputs.add(send, { slider });
+    if (!hasOutcome) this.store.commands.remove(id);
+  }
+
+  /** Yield a session's new output and state until it ends. While it's blocked, later input passes it. */
+  async *follow<Report extends Progress>(session: string, turn: Turn, from = 0): AsyncGenerator<Report> {
+    const { signal } = this.#lifetime;
+    for (let delay = POLL_MS.first; ; delay = Math.min(2 * delay, POLL_MS.max)) {
+      signal.throwIfAborted();
+      const report = await this.ask<Report>({ ask: "session", session, from });
+      yield report;
+      if (report.done) return;
+      if (report.blocked) turn.stepAside();
+      from = report.next;
+      // Blocked sessions share one rate of polls, or they would use up the socket's limit.
+      const sleepers = ++this.#sleepingPolls;
+      await sleep(report.blocked ? POLL_MS.max * Math.ceil(sleepers / 2) : delay);
+      this.#sleepingPolls -= 1;
     }
   }
 
-  /** Disconnect for good. */
-  leave(): void {
+  /** A lab that was replaced never responds, so reject with LabReplaced instead of waiting forever. */
+  unlessReplaced<Result>(work: Promise<Result>): Promise<Result> {
+    const { signal } = this.#lifetime;
+    return new Promise((resolve, reject) => {
+      const abort = () => reject(signal.reason);
+      signal.addEventListener("abort", abort);
+      work.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
+    });
+  }
+
+  /** Disconnect for good. The input that is still waiting goes to `successor`. */
+  leave(successor?: Lab): void {
+    this.#successor = successor;
+    this.#lifetime.abort(new LabReplaced());
     this.#socket.close();
     // Beats that are under way would still report their watch.
     this.options.watched = undefined;
@@ -142,12 +218,19 @@ export class Lab {
   /** Connect to the lab that has replaced this one. The picture stays until that lab's first frame arrives. */
   moveTo(address: string): void {
     this.#socket.close();
+    this.#lifetime.abort(new LabReplaced());
+    this.#lifetime = new AbortController();
+    this.#isMoving = true;
     this.address = address;
     this.#position = null;
     this.store.commands.all = new Map();
     this.store.past.leave();
     this.store.select(null);
     this.#socket = this.#connect();
+  }
+
+  get #latest(): Lab {
+    return this.#successor ? this.#successor.#latest : this;
   }
 
   #connect(): Socket<LabMessage> {
@@ -163,12 +246,13 @@ export class Lab {
     });
   }
 
-  async #followKubectl(id: string): Promise<void> {
-    for (;;) {
-      const progress = await this.ask<Progress>({ ask: "session", session: id, from: 0 });
-      this.store.commands.report(id, progress);
-      if (progress.done) break;
-      await new Promise((resolve) => setTimeout(resolve, PROGRESS_POLL_MS));
+  async #sendPress(command: SentCommand["command"], id: string, turn: Turn): Promise<void> {
+    await this.order(command, id);
+    if (!KUBECTL_VERBS.includes(command.do)) return;
+    const lines: Progress["lines"] = [];
+    for await (const progress of this.follow(id, turn)) {
+      lines.push(...progress.lines);
+      this.store.commands.report(id, { ...progress, lines });
     }
     learnDetail(this);
   }
@@ -203,6 +287,7 @@ export class Lab {
 
   #applySnapshot(frame: Snapshot): void {
     if (!this.#position && this.store.loaded) this.store.resetTimeline();
+    this.#isMoving = false;
     this.#position = { epoch: frame.epoch, seq: frame.seq };
     this.#acknowledge();
     const isCatchingUp = this.store.loaded && this.store.connection !== "open";

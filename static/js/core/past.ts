@@ -27,13 +27,18 @@ export class Past {
   /** What the browser panel has loaded. A moment's `page` is what that showed at the time. */
   navigation: object | null = null;
   #wanted: number | null = null;
-  #isLoading = false;
+  @tracked accessor #isLoading = false;
 
   constructor(private readonly fetchMoment: (at: number, navigation: object | null) => Promise<Moment>) {}
 
   /** The time to display: the one on screen, or the one that's about to be. */
   get place(): number | null {
     return this.isNearest ? this.moment!.at : this.at;
+  }
+
+  /** Whether the moment that the user chose isn't on screen yet. */
+  get isLoading(): boolean {
+    return this.#isLoading && this.at !== null;
   }
 
   /** The event on screen, or null. */

@@ -1,6 +1,6 @@
 // Preact signals, which hold the browser's state. Reading one while drawing subscribes the component or page that's being drawn.
 
-import { type Signal, signal } from "@preact/signals";
+import { type Signal, effect, signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 
 /** Keep a field in a signal: `@tracked accessor name = value`. Replace its value instead of mutating it. */
@@ -30,6 +30,13 @@ export class Revision {
   bump(): void {
     this.#count.value = this.#count.peek() + 1;
   }
+}
+
+/** Wait until a condition on signals holds. */
+export async function until(condition: () => boolean): Promise<void> {
+  let stop = () => {};
+  await new Promise<void>((resolve) => (stop = effect(() => void (condition() && resolve()))));
+  stop();
 }
 
 /** Draws part of a component separately, so that the signals it reads, such as the clock, redraw only that part. */

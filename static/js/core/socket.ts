@@ -3,7 +3,6 @@
 // A request keeps its id, so the server applies it once however often it arrives.
 
 import type { Reason } from "./lab.ts";
-import { Revision } from "./signals.ts";
 
 const PULSE_MS = 1_000;
 const SILENCE_MS_MAX = 12_000;
@@ -73,7 +72,6 @@ export class Socket<Incoming extends Message> {
   #inbox: Promise<void> | null = null;
   readonly #options: Options<Incoming>;
   readonly #requests = new Map<string, Request<Incoming>>();
-  readonly #requestsRevision = new Revision();
   readonly #pulseTimer = setInterval(() => this.#pulse(), PULSE_MS);
   readonly #lifetime = new AbortController();
 
@@ -92,12 +90,6 @@ export class Socket<Incoming extends Message> {
     return !this.#lifetime.signal.aborted;
   }
 
-  /** The requests that have no response yet. */
-  get pending(): object[] {
-    this.#requestsRevision.watch();
-    return [...this.#requests.values()].map(({ message }) => message);
-  }
-
   /** Send a message once, or not at all if there's no connection. */
   send(message: object): void {
     this.sentAt = performance.now();
@@ -111,7 +103,6 @@ export class Socket<Incoming extends Message> {
     const bytes = new TextEncoder().encode(JSON.stringify(body)).length;
     return new Promise((resolve) => {
       this.#requests.set(id, { message, sentAt: performance.now(), tries: 1, resolve });
-      this.#requestsRevision.bump();
       // The caller gets to record its request before the refusal arrives.
       if (!this.isActive) queueMicrotask(() => this.#refuse(id, "lab-gone"));
       else if (bytes > bytesMax)
@@ -214,7 +205,6 @@ export class Socket<Incoming extends Message> {
     if (request && type === "looking") Object.assign(request, { sentAt: now, isRewinding: true });
     else if (request && type !== "journaled") {
       this.#requests.delete(id);
-      this.#requestsRevision.bump();
       request.resolve(message);
     }
     this.#options.onMessage(message);

@@ -54,6 +54,8 @@ export class Store {
   @tracked accessor loaded = false;
   /** The lab's current tables. The page may be showing earlier ones. */
   @tracked accessor live: State = {};
+  /** The current values of a lesson's controls, which don't wait for the director. */
+  @tracked accessor readings: Record<string, unknown> = {};
   /** How many frames have changed a table. */
   @tracked accessor frames = 0;
   @tracked accessor pace: Pace | null = null;
@@ -232,6 +234,7 @@ export class Store {
       this.#playhead.thaw();
       this.#playhead.sync(at, performance.now(), pace);
       this.isUnheard = false;
+      if (watch !== undefined && !same(watch?.readings ?? {}, this.readings)) this.readings = watch?.readings ?? {};
       if (tables) {
         if (tables.settings?.lab) setOpened(tables.settings.lab.opened);
         this.changeHistory((history) => history.take(at, tables));

@@ -47,7 +47,7 @@ export function timeActions(lab: Lab): TimeActions {
     },
     pace: (pace) =>
       lab
-        .order({ pace })
+        .enter({ pace })
         .then(() => true, report)
         .then(Boolean),
   };
@@ -60,7 +60,7 @@ export function objectActions(lab: Lab, tools: Tools, select: Select): ObjectAct
     command: (body, place) => lab.press(body, place),
     trace: ({ url = "", from = "", attempt = 0, browser } = {}, byKey = false) =>
       select("Request", JSON.stringify({ url, from, attempt, browser }), byKey),
-    run: (line) => tools.run(line),
+    run: (line, changesLab) => tools.run(line, changesLab),
     edit: (kind, key, target) => tools.edit(kind, key, target),
     write: (name, text) => tools.write(name, text),
   };

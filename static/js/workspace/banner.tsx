@@ -14,11 +14,11 @@ function labProblem(lab: Lab): string {
   if (store.trouble) return because(store.trouble);
   if (store.connection === "lost" || (store.isUnheard && !navigator.onLine)) {
     const held =
-      lab.pendingCommands &&
+      lab.inputs.pending &&
       many(
         "{n} command will be sent when you reconnect.",
         "{n} commands will be sent when you reconnect.",
-        lab.pendingCommands,
+        lab.inputs.pending,
       );
     return [t("Connection lost. Reconnecting…"), held].filter(Boolean).join(" ");
   }
@@ -45,6 +45,9 @@ export function Banner({ lab, message, whenGone }: Props): VNode {
     if (hadProblem.current && !problem && store.connection === "open") say(t("Reconnected."));
     hadProblem.current = Boolean(problem);
   }, [problem]);
+  useLayoutEffect(() => {
+    if (lab.refusal) report(lab.refusal);
+  }, [lab.refusal]);
   const mayResume = store.trouble?.key === "lab-stopped" && store.role === "owner";
   return (
     <p id="banner" role="status" hidden={!problem && !message}>

@@ -1,6 +1,6 @@
 // Draws a page that shows a lab, and keeps it up to date.
 
-import { untracked } from "@preact/signals";
+import { effect, untracked } from "@preact/signals";
 import { type ComponentChildren, options, render } from "preact";
 import { keepDrawn, scheduleRender } from "../core/draw.ts";
 import { fontLoads } from "../core/fonts.ts";
@@ -9,8 +9,23 @@ import { keepFocus } from "./keep-focus.ts";
 import { closeMenusOnLeave } from "../ui/menu.ts";
 import "./page.css";
 
-/** Start drawing into the page's main element, from the next frame on. */
-export function startPage(getLab: () => Lab | undefined, content: () => ComponentChildren): void {
+/** Return what keeps the page from showing the result of everything that the user has entered. */
+function busyReasons(lab: Lab | undefined, isAsking: boolean): string {
+  const isBehind = lab && (!lab.store.loaded || lab.store.beat);
+  return [lab?.inputs.pending && "input", isAsking && "server", lab?.isStale && "rewind", isBehind && "picture"]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/**
+ * Start drawing into the page's main element, from the next frame on.
+ * `isAsking` returns whether the page waits for the server, apart from its lab.
+ */
+export function startPage(
+  getLab: () => Lab | undefined,
+  content: () => ComponentChildren,
+  isAsking = () => false,
+): void {
   const main = document.getElementById("main")!;
 
   keepDrawn(() => {
@@ -31,6 +46,8 @@ export function startPage(getLab: () => Lab | undefined, content: () => Componen
     });
   });
 
+  // The caller creates its lab after this returns.
+  queueMicrotask(() => effect(() => void (document.body.dataset.busy = busyReasons(getLab(), isAsking()))));
   options.debounceRendering = (renderComponents) => scheduleRender(() => keepFocus(renderComponents));
   closeMenusOnLeave();
 }

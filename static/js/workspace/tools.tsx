@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { flush } from "../core/draw.ts";
+import type { Turn } from "../core/input-queue.ts";
 import type { Lab } from "../core/lab.ts";
 import { hasKeyboard } from "../core/screen.ts";
 import { tracked } from "../core/signals.ts";
@@ -32,12 +33,20 @@ export interface ToolOptions {
   listener?: ToolListener;
   autosaves?(): boolean;
   maySave?(): boolean;
-  order?(command: object): Promise<string>;
+  /** Wait for a lab that is on its way. */
+  ready?(): Promise<void>;
+  order?(command: object, id?: string): Promise<string>;
+  /** The lab reports that a session is blocked. */
+  blocked?(session: string): void;
   preload?(name: string): Promise<void>;
   /** Where to store the terminal's output, so that it survives a reload. */
   outputKey?: string;
-  ran?(line: string, hasFailed: boolean, output: { stdout: string; stderr: string }, isTyped: boolean): void;
-  sent?(line: string, text: string, outcome: { lines: { stream: string; text: string }[]; status: number }): void;
+  ran?(command: Command, hasFailed: boolean): void;
+  sent?(
+    line: string,
+    text: string,
+    outcome: { lines: { stream: string; text: string }[]; status: number; session: string },
+  ): void;
   /** Return more completions for the end of a line. */
   suggest?(line: string): string[];
   saved?(name: string, text: string): void;
@@ -58,8 +67,17 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
     },
     autosaves: (): boolean => true,
     maySave: (): boolean => getLab().store.mayEver,
-    order: (command: object): Promise<string> => getLab().order(command),
+    order: (command: object, id?: string): Promise<string> => getLab().order(command, id),
     ...options,
+    get lab(): Lab {
+      return getLab();
+    },
+    /** Do part of an input's work, in the lab that the earlier input has led to. */
+    async inLab<Result>(turn: Turn, work: () => Promise<Result>): Promise<Result> {
+      if (turn.isAside) await getLab().unlessReplaced(turn.resume());
+      await options.ready?.();
+      return getLab().unlessReplaced(work());
+    },
     get files(): LabFiles {
       return tools.files;
     },
@@ -150,9 +168,9 @@ export class Tools {
   }
 
   /** Open the terminal and run a line in it. */
-  async run(line: string): Promise<void> {
+  async run(line: string, changesLab = false): Promise<void> {
     this.show("terminal");
-    (await this.loadTerminal()).run(line);
+    (this.terminal ?? (await this.loadTerminal())).run(line, changesLab);
     if (hasKeyboard()) await this.focusTerminal();
   }
 

@@ -36,7 +36,12 @@ function Recorder(): VNode {
   }
 
   const content = (
-    <Guide task={task} isSolved={isSolved} onSolved={onSolved} saveEdits={async () => session.tools.files.save()} />
+    <Guide
+      task={task}
+      isSolved={isSolved}
+      onSolved={onSolved}
+      saveEdits={async () => (await lab.inputs.add(() => session.tools.files.save()))!}
+    />
   );
   return (
     <>

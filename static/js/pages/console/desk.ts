@@ -119,7 +119,9 @@ export class Desk {
 
   /** Rewind the shared lab to just before its last action. */
   undo(): void {
-    const last = this.room.state.actions.at(-1);
-    if (last && !this.room.isPending("revisit")) this.room.act("revisit", { time: last.time - 1 });
+    this.room.act("revisit", () => {
+      const last = this.room.state.actions.at(-1);
+      return last && { time: last.time - 1 };
+    });
   }
 }

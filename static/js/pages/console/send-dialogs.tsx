@@ -91,7 +91,7 @@ export function FaultDialog({ desk }: DeskProps): VNode {
     // While all labs are paused, the shared lab only takes commands from the class.
     if (to !== "shared" || !orders.length || room.state.frozen) return room.act("fault", { line, to });
     try {
-      for (const order of orders) await lab.order(order);
+      for (const order of orders) await lab.enter(order);
       return true;
     } catch (refusal) {
       room.showError(because((refusal as { reason: Reason }).reason));

@@ -41,7 +41,9 @@ export class SharedLab {
   constructor(private readonly room: Room<StaffState>) {
     const { id, ws } = room.state.lab!;
     // The class's state says where the lab has moved to.
-    this.session = new LabSession(id, new Lab(ws, { role: "owner", moved() {} }), null, { listener: this.#reporter });
+    this.session = new LabSession(id, new Lab(ws, { inputs: room.inputs, role: "owner", moved() {} }), null, {
+      listener: this.#reporter,
+    });
     this.session.isPresented = true;
     this.presentation = new Presentation(this.session);
     onChange(

@@ -23,7 +23,7 @@ export function FileCopies({ player }: { player: Player }): VNode[] {
 
   async function restore(name: string, text: string): Promise<void> {
     const { step } = run.state;
-    const replaced = await dock.restoreFile(name, text);
+    const replaced = await dock.file.restore(name, text);
     await drop(name);
     if (replaced) await player.act("keep", { step, files: { [name]: replaced } });
   }

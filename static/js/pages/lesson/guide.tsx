@@ -60,9 +60,9 @@ export function Guide({ player }: { player: Player }): VNode {
       id="column"
       class={styles.guide}
       aria-label={t("Instructions")}
-      aria-busy={Boolean(run.asking || run.state.job)}
+      aria-busy={player.isAsking}
       data-at={run.state.at}
-      data-types={(player.isDoing && !player.dock.offered) || undefined}
+      data-types={(player.isDoing && !player.dock.prompt.offered) || undefined}
     >
       <div ref={text} class={styles.text} lang={run.lesson.only || undefined} tabIndex={0} data-scrolls>
         <FileCopies key={run.state.lab?.id} player={player} />

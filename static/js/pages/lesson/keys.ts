@@ -24,9 +24,9 @@ const tabToAction: Handler = (event, target) => {
 /** While a command is prefilled, Enter runs it and typing goes to the terminal. */
 const typeInTerminal: Handler = (event, target, { isDoing, dock, run }) => {
   if (!isDoing || dock.shown !== "terminal" || event.defaultPrevented || !target.matches(RESTING)) return;
-  if (event.key === "Enter" && dock.line) {
+  if (event.key === "Enter" && dock.prompt.line) {
     event.preventDefault();
-    dock.submit();
+    dock.prompt.submit();
     // A draft may need another try.
     if (run.phase.draft) dock.focusTerminal();
   } else if (event.key.length === 1 || event.key === "ArrowLeft" || event.key === "ArrowUp") {

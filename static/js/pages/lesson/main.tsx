@@ -41,6 +41,7 @@ startPage(
       </>
     );
   },
+  () => player.isAsking,
 );
 const run = new Run(pageData("lesson"), pageData("run"), { token: csrfToken() });
 startRecovery(run);

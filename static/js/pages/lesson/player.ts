@@ -3,12 +3,17 @@
 // The server knows where the learner is, and the lab reports what has come true. The page asks to continue, and
 // never moves ahead by itself.
 
+import { computed, effect, untracked } from "@preact/signals";
+import { sleep } from "../../core/clock.ts";
 import { flush } from "../../core/draw.ts";
+import { InputQueue } from "../../core/input-queue.ts";
 import { Lab, type Watch } from "../../core/lab-client.ts";
 import { hasServers } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
 import { tracked } from "../../core/signals.ts";
 import { same } from "../../state/fold.js";
+import { say } from "../../ui/notice.ts";
+import { t } from "../../words.js";
 import { timeActions } from "../../workspace/actions.ts";
 import type { Challenge } from "./challenge/challenge.tsx";
 import { Playback } from "./challenge/playback.ts";
@@ -21,19 +26,23 @@ import { hintsSeen } from "./help/hints.tsx";
 import { isAboutTime, LessonHistory } from "./picture/history.ts";
 import { explainedMoment, showMoment } from "./picture/moment.ts";
 import type { LessonPicture } from "./picture/picture.ts";
-import type { Response, Run } from "./run.ts";
+import { RECORDS, type Response, type Run } from "./run.ts";
 import { LessonSelection } from "./selection.tsx";
-import { LessonTools } from "./tools.ts";
+import { LessonTools } from "./tools/tools.ts";
 
 /** A replay starts a little after its event, because the event's effects take a moment to be written. */
 const REPLAY_DELAY_MS = 1_000;
 const POLL_MS = { first: 200, max: 2_000, wait: 4_000 };
+const REWINDS = ["undo", "reset", "back"];
+/** These ask to get past a screen, so they have nothing left to do once the lesson has moved on. */
+const ADVANCES = ["next", "answer", "looked", "pass", "skip", "hint"];
 
 export class Player {
   @tracked accessor lab!: Lab;
   @tracked accessor history!: LessonHistory;
   /** Null until the page has a place for the picture. */
   @tracked accessor picture: LessonPicture | null = null;
+  readonly inputs = new InputQueue();
   readonly selection = new LessonSelection(this);
   readonly controls = new Controls(this);
   readonly playback = new Playback(this);
@@ -68,12 +77,16 @@ export class Player {
   /** The moment to show once the lab has loaded. */
   #dueMoment: number | null = null;
   #feedback = "";
+  #isReporting = false;
   #polling: Promise<void> | null = null;
 
   constructor(readonly run: Run) {
     this.#connect();
     this.dock = new LessonTools(this);
     this.waitForJob();
+    // A class that holds the lab also refuses to move on, until it lets go.
+    const isHeld = computed(() => Boolean(this.lab.store.pace?.held));
+    effect(() => void (isHeld.value || untracked(() => this.#continueIfReached())));
     // A change to the lab during a wait may rule out its outcome, which the server checks when it's polled.
     setInterval(
       () => run.phase.limit && !run.asking && this.lab.store.pace?.paused === false && this.act("poll"),
@@ -173,14 +186,40 @@ export class Player {
     );
   }
 
-  /** Send an action to the server, and return the run's new state. */
-  async act(action: string, fields?: Record<string, unknown>): Promise<Response> {
+  /** Whether the page waits for the server's response to an action, or for a worker. */
+  get isAsking(): boolean {
+    return Boolean(this.run.asking || this.run.state.job);
+  }
+
+  /**
+   * Send an action after the learner's earlier input, and return the run's new state.
+   * `prepare` runs in the same turn, and returns whether to go ahead.
+   */
+  async act(action: string, fields?: Record<string, unknown>, prepare?: () => Promise<boolean>): Promise<Response> {
+    // The page sends these by itself, so they aren't input.
+    if (action === "poll" || RECORDS.includes(action)) return this.#send(action, fields);
+    const { at } = this.run.state;
+    const send = async () => {
+      if (prepare && !(await prepare())) return null;
+      if (this.run.state.at === at) return this.#send(action, fields);
+      if (!ADVANCES.includes(action)) say(t("The lesson moved on first, so your last click wasn’t applied."));
+      return null;
+    };
+    return (await this.inputs.add(send, { rewinds: REWINDS.includes(action) })) ?? null;
+  }
+
+  /** Wait until a worker has set up the lab that is on its way, if one is. */
+  async waitForLab(): Promise<void> {
+    if (this.isPreparing) await this.waitForJob();
+  }
+
+  async #send(action: string, fields?: Record<string, unknown>): Promise<Response> {
     const { run, dock } = this;
     if (action === "reset" || action === "back") this.resetStep = action === "reset" ? run.state.step : "";
     // Starting over or asking for the solution gives up the edits to the step's file.
     const givenUp =
       ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints.length)
-        ? dock.file
+        ? dock.file.opened
         : null;
     const { step, done, challenge: wasInChallenge } = run.state;
     // A finished run is still in its challenge's lab.
@@ -188,14 +227,14 @@ export class Player {
     const hadOpened = (this.#hasOpenedChallenge = Boolean(
       wasInChallenge && (wasInChallenge.is_open || this.#hasOpenedChallenge),
     ));
-    const response = run.act(action, { ...fields, failed: dock.failed });
+    const response = run.act(action, { ...fields, failed: dock.gate.failed });
     flush();
     const state = await response;
     if (action === "answer" && state?.wrong) this.#wrongAnswers += 1;
     const { drafts } = dock.files;
     if (state && givenUp) dock.files.discard(givenUp.name);
-    if (state?.lab && state.lab.ws !== this.lab.address)
-      this.#connect(action === "undo" || !(leavesChallenge || state.challenge));
+    const hasNewLab = state?.lab && state.lab.ws !== this.lab.address;
+    if (hasNewLab) this.#connect(action === "undo" || !(leavesChallenge || state.challenge));
     // The server keeps a copy of what was saved, but only this page has the drafts.
     const lost = Object.entries(drafts).filter(
       ([name, text]) => dock.files.edited(name) === undefined && text !== run.state.files[name],
@@ -203,7 +242,10 @@ export class Player {
     // A draft from an earlier step is offered again there, and not in the challenge.
     if (lost.length)
       this.act("keep", { step: state?.challenge && !hadOpened ? "" : step, files: Object.fromEntries(lost) });
-    this.#continueIfReached();
+    // The previous lab's commands end first. Drawing then sets up the tools, before the next input uses them.
+    if (hasNewLab) await sleep(0);
+    flush();
+    if (state) this.#continueIfReached();
     this.waitForJob();
     return state;
   }
@@ -219,7 +261,7 @@ export class Player {
 
   async #poll(): Promise<void> {
     for (let delay = POLL_MS.first; this.#hasJob; delay = Math.min(delay * 1.2, POLL_MS.max)) {
-      await new Promise((resolve) => setTimeout(resolve, delay));
+      await sleep(delay);
       if (!(await this.act("poll")) && this.run.refused) return;
     }
   }
@@ -258,17 +300,18 @@ export class Player {
     const { run, dock } = this;
     // A table needs its headings. Other output ends with its result.
     if (/^kubectl (get|top) /.test(line)) dock.loadTerminal().then((terminal) => terminal?.screen?.showLatest());
-    if (this.isDoing && run.phase.draft) dock.offerAgain(line, hasFailed);
+    if (this.isDoing && run.phase.draft) dock.prompt.offerAgain(line, hasFailed);
     if (!hasFailed) this.act("ran", { text: line, is_typed: isTyped });
     else if (!run.state.can_undo) this.act("poll");
     const isSolved =
-      this.isLooking && completes(result, { model: dock.model, offered: commandsOf(run), prints: run.phase.prints });
+      this.isLooking &&
+      completes(result, { model: dock.prompt.model, offered: commandsOf(run), prints: run.phase.prints });
     if (isSolved) return void (this.#waitsForReader("looked") || this.act("looked"));
     this.coach.note(result);
     if (!this.isLooking) return;
     // Skip has to get past a lab in which the author's command prints something else.
-    if (this.isGivingUp && line === dock.model) this.act("skip");
-    else if (dock.offered) dock.prefill(dock.offered);
+    if (this.isGivingUp && line === dock.prompt.model) this.act("skip");
+    else if (dock.prompt.offered) dock.prompt.prefill(dock.prompt.offered);
   }
 
   /** Leave a solved task, once the learner has read its output. */
@@ -335,6 +378,7 @@ export class Player {
     this.playback.close();
     this.coach.begin();
     this.dock.build.follow();
+    this.controls.follow();
     this.dock.follow();
   }
 
@@ -342,7 +386,6 @@ export class Player {
   #connect(keepsEdits = true): void {
     const { state } = this.run;
     this.history?.save();
-    this.lab?.leave();
     this.watch = null;
     // If the lab was cleaned up, the server starts the step in a new one.
     const reload = () => location.reload();
@@ -352,20 +395,36 @@ export class Player {
     };
     // The server knows whether there's something to undo. The terminal asks when its command has ended.
     const changed = () => this.run.state.can_undo || this.dock.isRunning || this.act("poll");
-    this.lab = new Lab(state.lab.ws, { watched, changed, moved: reload, gone: reload });
-    if (this.#labId && this.#labId !== state.lab.id) this.dock.moveEdits(this.#labId, state.lab.id, keepsEdits);
+    const previous = this.lab;
+    this.lab = new Lab(state.lab.ws, {
+      inputs: this.inputs,
+      ready: () => this.waitForLab(),
+      watched,
+      changed,
+      moved: reload,
+      gone: reload,
+    });
+    previous?.leave(this.lab);
+    if (this.#labId && this.#labId !== state.lab.id) this.dock.file.moveEdits(this.#labId, state.lab.id, keepsEdits);
     this.#labId = state.lab.id;
     this.history = new LessonHistory(state, this.lab.store);
   }
 
   /** Ask the server to continue once the lab reports a goal. The server checks that for itself. */
   async #continueIfReached(): Promise<void> {
-    const { moment, watch, run } = this;
+    const { watch, run } = this;
     // A task that only asks for a command has no goal, which the lab reports as reached.
     const isReached = !run.phase.terminal && watch?.id === `${run.state.lesson}/${run.place}` && watch.came?.goal;
-    if ((isReached && this.#waitsForReader("next")) || !run.hears(watch)) return;
-    await this.act("next");
-    const delay = this.moment === moment ? run.again(watch) : null;
-    if (delay !== null) setTimeout(() => this.#continueIfReached(), delay);
+    if ((isReached && this.#waitsForReader("next")) || this.#isReporting || !run.isBehind(watch)) return;
+    this.#isReporting = true;
+    // Later steps expect the lab as it was at the goal, so this goes before any input that is still waiting.
+    await this.inputs.add(
+      async () => {
+        const isRefused = run.isBehind(this.watch) && !(await run.passStop(() => this.#send("next")));
+        this.#isReporting = false;
+        if (!isRefused) this.#continueIfReached();
+      },
+      { isUrgent: true },
+    );
   }
 }

@@ -1,19 +1,19 @@
 // A learner's run through a lesson. The server decides where they are, and the page only asks to move on.
 
 import { setShopName } from "../../browser/shop-sign.ts";
-import { wholeSeconds } from "../../core/clock.ts";
+import { sleep, wholeSeconds } from "../../core/clock.ts";
 import type { Watch } from "../../core/lab-client.ts";
 import type { Reason } from "../../core/lab.ts";
 import { tracked } from "../../core/signals.ts";
+import { newId } from "../../core/socket.ts";
 import type { Text } from "../../workspace/text/sentences.ts";
 import type { Lesson, Phase, RunState, Step, Stop } from "./types.ts";
 
 /** Actions that only record the learner's work, so they still apply after the lesson has moved on. */
-const RECORDS = ["ran", "saved", "keep"];
+export const RECORDS = ["ran", "saved", "keep"];
 /** Browsers reject keepalive requests of more than 64 KiB. */
 const KEEPALIVE_MAX = 16_000;
 const RESEND_MS = [400, 1_000, 2_000, 4_000];
-const REPORT_AGAIN_MS = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000];
 
 /** A task highlights what its `control:` acts on. These are the prefixes of those objects' names. */
 const CONTROL_TARGETS: Record<string, string> = {
@@ -63,8 +63,8 @@ export class Run {
   @tracked accessor refused: Reason | null = null;
   readonly token: string;
   #queue: Promise<unknown> = Promise.resolve();
-  /** For each lab and phase, how many of its goals and stops were reported to the server, and how often that had no effect. */
-  readonly #reports = new Map<string, { count: number; misses: number }>();
+  /** For each lab and phase, how many of its goals and stops were reported to the server. */
+  readonly #reports = new Map<string, number>();
 
   constructor(
     lesson: Lesson,
@@ -144,21 +144,19 @@ export class Run {
     return start === undefined || end === undefined ? null : wholeSeconds(end - start);
   }
 
-  /** Return whether the lab has reached a goal or a stop that the server should hear about now. Each one is reported separately. */
-  hears(watch: Watch): boolean {
-    if (this.asking || this.state.stop || watch?.id !== `${this.state.lesson}/${this.place}`) return false;
-    const reports = this.#reportsOn(watch);
-    if (Object.keys(watch.came ?? {}).length <= reports.count) return false;
-    reports.count += 1;
-    return true;
+  /** Return whether the lab has announced a goal or a stop that the run hasn't passed. The lab saves each one first. */
+  isBehind(watch: Watch): boolean {
+    const { stop, phase, lesson } = this.state;
+    if (stop || !["do", "run"].includes(phase) || watch?.id !== `${lesson}/${this.place}`) return false;
+    return Object.keys(watch.came ?? {}).length > (this.#reports.get(this.#reportKey) ?? 0);
   }
 
-  /** A report has no effect until the host has saved that moment. Return how long to wait before repeating it, or null to give up. */
-  again(watch: Watch): number | null {
-    const reports = this.#reportsOn(watch);
-    if (reports.misses >= REPORT_AGAIN_MS.length) return null;
-    reports.count = Math.max(0, reports.count - 1);
-    return REPORT_AGAIN_MS[reports.misses++];
+  /** Have the server pass one of those goals or stops, and return whether it agreed. */
+  async passStop(send: () => Promise<Response>): Promise<boolean> {
+    const key = this.#reportKey;
+    if (!(await send())) return false;
+    this.#reports.set(key, (this.#reports.get(key) ?? 0) + 1);
+    return true;
   }
 
   /** Send an action after the earlier ones. It's dropped if they have moved the lesson on, so a double click does no harm. */
@@ -166,22 +164,20 @@ export class Run {
     const { at } = this.state;
     const response = this.#queue.then(() =>
       this.state.at === at || RECORDS.includes(action)
-        ? this.#post(JSON.stringify({ at: this.state.at, do: action, ...fields }))
+        ? this.#post(JSON.stringify({ at: this.state.at, do: action, action_id: newId(), ...fields }))
         : null,
     );
     this.#queue = response.catch(() => null);
     this.asking += 1;
-    if (action !== "poll") this.refused = null;
+    if (action !== "poll" && !RECORDS.includes(action)) this.refused = null;
     return response.finally(() => {
       this.asking -= 1;
       this.isOut = false;
     });
   }
 
-  #reportsOn(watch: Watch) {
-    const key = `${this.state.lab?.id} ${watch?.id}`;
-    if (!this.#reports.has(key)) this.#reports.set(key, { count: 0, misses: 0 });
-    return this.#reports.get(key)!;
+  get #reportKey(): string {
+    return `${this.state.lab?.id} ${this.place}`;
   }
 
   async #post(body: string): Promise<Response> {
@@ -205,7 +201,7 @@ export class Run {
         return null;
       }
       this.isOut = true;
-      await new Promise((resolve) => setTimeout(resolve, RESEND_MS[Math.min(tries, RESEND_MS.length - 1)]));
+      await sleep(RESEND_MS[Math.min(tries, RESEND_MS.length - 1)]);
     }
   }
 }

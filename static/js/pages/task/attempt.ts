@@ -1,5 +1,6 @@
 // The state of an attempt. The server owns it, including the clock, and the page polls for changes.
 
+import { InputQueue } from "../../core/input-queue.ts";
 import { tracked } from "../../core/signals.ts";
 import { newId } from "../../core/socket.ts";
 import { t } from "../../words.js";
@@ -16,6 +17,8 @@ const RECORD_TRIES_MAX = 10;
 const KEEPALIVE_CHARS = 16_000;
 
 type Action = "flag" | "hint" | "check" | "reset" | "fast-forward" | "command" | "submit";
+/** These depend on the lab, so they wait for the input that came before them. */
+const LAB_ACTIONS: Action[] = ["check", "reset", "fast-forward", "submit"];
 type Answer = AttemptState | { mode?: undefined; error?: string } | null;
 
 interface Page {
@@ -39,6 +42,7 @@ export class Attempt {
   @tracked accessor chaosTest: { start(): void; show(failure?: string): void } | null = null;
   /** Whether the cluster has changed since the last check started. */
   @tracked private accessor isStale = false;
+  readonly inputs = new InputQueue();
   editor?: { save(): unknown; maySubmit(): Promise<boolean> };
 
   readonly #url: string;
@@ -101,15 +105,13 @@ export class Attempt {
   }
 
   /** Send an action after the earlier ones, and resolve to whether the server accepted it. */
-  act(action: Action, fields: object = {}): Promise<boolean> {
+  async act(action: Action, fields: object = {}): Promise<boolean> {
     this.pending = [...this.pending, action];
-    this.#queue = this.#queue.then(async () => {
-      const isAccepted = await this.#send(action, fields);
-      this.pending = this.pending.slice(1);
-      this.#schedule();
-      return isAccepted;
-    });
-    return this.#queue;
+    const send = () => (this.#queue = this.#queue.then(() => this.#send(action, fields)));
+    const isAccepted = await (LAB_ACTIONS.includes(action) ? this.inputs.add(send) : send());
+    this.pending = this.pending.toSpliced(this.pending.indexOf(action), 1);
+    this.#schedule();
+    return Boolean(isAccepted);
   }
 
   async check(isAutomatic = false): Promise<void> {

@@ -18,7 +18,12 @@ export function openLab(attempt: Attempt, task: Task, mentioned: string[]): LabS
   const { id, ws } = attempt.state.lab!;
   Object.assign(document.body.dataset, { lab: id, ws });
   const checkSoon = () => attempt.checkSoon();
-  const lab = new Lab(ws, { moved: () => location.reload(), gone: () => attempt.poll(), pressed: recordButton });
+  const lab = new Lab(ws, {
+    inputs: attempt.inputs,
+    moved: () => location.reload(),
+    gone: () => attempt.poll(),
+    pressed: recordButton,
+  });
   lab.store.isTerminalOnly = attempt.hasCheckLimit || (task.is_protected && !task.is_assigned);
   lab.store.isProtected = task.is_protected;
 
@@ -77,7 +82,10 @@ export function openLab(attempt: Attempt, task: Task, mentioned: string[]): LabS
     tools,
     tools: { files },
   } = session;
-  attempt.editor = { save: () => files.save(), maySubmit: guardUnsavedEdits(files, () => tools.show("editor")) };
+  attempt.editor = {
+    save: () => files.save(),
+    maySubmit: guardUnsavedEdits(files, lab.inputs, () => tools.show("editor")),
+  };
   tools.keepTab(`clusterlab.task-draft.${id}`);
   if (task.file) tools.editor.restore({ name: task.file, text: "" });
   if (task.has_chaos_test) connectChaosTest(attempt, session);

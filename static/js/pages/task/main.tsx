@@ -71,6 +71,7 @@ startPage(
       <Confirmation attempt={attempt} />
     </>
   ),
+  () => attempt.pending.length > 0,
 );
 if (state.mode !== "exam") startTooltips();
 if (state.left_s !== null) {

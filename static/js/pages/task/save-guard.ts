@@ -1,5 +1,6 @@
 // Saves the editor's files before a task is graded. Leaving a task grades it too.
 
+import type { InputQueue } from "../../core/input-queue.ts";
 import { say } from "../../ui/notice.ts";
 import { t } from "../../words.js";
 import type { LabFiles } from "../../workspace/editor/files.ts";
@@ -7,10 +8,10 @@ import type { LabFiles } from "../../workspace/editor/files.ts";
 const SAVE_TIMEOUT_MS = 10_000;
 
 /**
- * Hold back links until the edits are saved, and return a function that does the same for other actions. If a save
+ * Hold back links until earlier input is applied and the edits are saved, and return a function that does the same for other actions. If a save
  * fails, only the first try is stopped, so that a learner can always submit.
  */
-export function guardUnsavedEdits(files: LabFiles, showEditor: () => void): () => Promise<boolean> {
+export function guardUnsavedEdits(files: LabFiles, inputs: InputQueue, showEditor: () => void): () => Promise<boolean> {
   let warnedText: string | null = null;
 
   async function mayProceed(): Promise<boolean> {
@@ -33,9 +34,10 @@ export function guardUnsavedEdits(files: LabFiles, showEditor: () => void): () =
 
   document.addEventListener("click", async (event) => {
     const link = (event.target as Element).closest<HTMLAnchorElement>("a[href]:not([target], [download])");
-    if (!link || event.ctrlKey || event.metaKey || event.shiftKey || !files.unsavedNames.length) return;
+    if (!link || event.ctrlKey || event.metaKey || event.shiftKey || !(files.unsavedNames.length || inputs.pending))
+      return;
     event.preventDefault();
-    if (await mayProceed()) location.assign(link.href);
+    if (await inputs.add(mayProceed)) location.assign(link.href);
   });
   return mayProceed;
 }

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { withCode } from "../../cluster/problems.js";
 import { describePlace } from "../../core/queue-place.ts";
+import type { InputQueue } from "../../core/input-queue.ts";
 import type { Store } from "../../core/store.ts";
 import { Button } from "../../ui/button.tsx";
 import { Customer } from "../../views/stage/icons.tsx";
@@ -24,12 +25,14 @@ interface Props {
   store: Store;
   mayRun: boolean;
   driver?: Driver;
+  /** A test waits for the input that came before it. */
+  inputs?: InputQueue;
   watched: Watched;
   onWatch?(watched: Watched): void;
   audience?: Audience;
 }
 
-export function ChaosView({ url, store, mayRun, driver, watched, onWatch, audience }: Props): VNode {
+export function ChaosView({ url, store, mayRun, driver, inputs, watched, onWatch, audience }: Props): VNode {
   const { tests, error, send } = useTests(url, audience);
   const { test, failure = "", app = "", x = 0, y = 0 } = watched;
   // A scroll event can arrive between a click and its redraw.
@@ -63,7 +66,8 @@ export function ChaosView({ url, store, mayRun, driver, watched, onWatch, audien
     onWatch?.(latest.current);
   }
 
-  useDriver(driver, tests, () => send("POST"), play);
+  const start = async () => inputs?.add(() => send("POST"));
+  useDriver(driver, tests, start, play);
 
   const label = !current
     ? t("Run the chaos test")
@@ -74,7 +78,7 @@ export function ChaosView({ url, store, mayRun, driver, watched, onWatch, audien
         : t("Test again");
   // The second click of a double-click would cancel the test that the first one started.
   const onClick = ({ detail }: MouseEvent) =>
-    detail < 2 && (current?.is_running ? send("DELETE") : driver ? driver.run() : send("POST"));
+    detail < 2 && (current?.is_running ? send("DELETE") : driver ? driver.run() : start());
   return (
     <div
       id="chaos"

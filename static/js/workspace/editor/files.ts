@@ -154,13 +154,13 @@ export class LabFiles {
     });
   }
 
-  /** Save the open file because the learner asked to, and return whether that worked. */
-  saveOpen(): Promise<boolean> {
-    this.written = this.text;
+  /** Save the open file as it was when the learner asked to, and return whether that worked. */
+  saveOpen(name = this.target.name, text = this.text): Promise<boolean> {
+    this.written = text;
     return this.#enqueue(async () => {
-      if (this.status === "new") this.edit(this.text);
-      await this.#saveDraft(this.target.name);
-      return !this.error;
+      if (name === this.target.name && this.status === "new") this.edit(this.text);
+      await this.#saveDraft(name, this.#pending(name) && text);
+      return !this.#failures.has(name);
     });
   }
 
@@ -357,8 +357,7 @@ export class LabFiles {
     }
   }
 
-  async #saveDraft(name: string): Promise<void> {
-    const text = this.#pending(name)?.text;
+  async #saveDraft(name: string, text = this.#pending(name)?.text): Promise<void> {
     if (text === undefined) return;
     // The learner can keep typing while the requests are on their way.
     const latest = () => this.#pending(name)?.text ?? text;

@@ -1,16 +1,15 @@
 // Saves and applies the editor's text, and reports the outcome unless another file or command has taken its place.
 
+import type { Progress } from "../../core/commands.ts";
+import type { Turn } from "../../core/input-queue.ts";
 import { announceCommand } from "../../core/lab-client.ts";
 import { tracked } from "../../core/signals.ts";
 import { quote } from "../../state/commands.js";
 import { because, t } from "../../words.js";
-import type { SessionResponse } from "../terminal/shell.ts";
 import type { ToolHost } from "../tools.tsx";
 import type { Editor, ObjectSource } from "./editor.tsx";
 import { type Rejection, explain } from "./files.ts";
 import { type Outcome, reportError, reportOutcome } from "./problems.ts";
-
-const POLL_MS = 250;
 
 type Submission = { name: string; text: string };
 type Kubectl = { argv: string[]; files?: Record<string, string> };
@@ -43,8 +42,8 @@ export class Sender {
     const { isFile } = editor;
     this.pending.set(sent.name, sent);
     editor.note(t("Sending…"));
-    try {
-      const isSaved = Boolean(object) || (await files.saveOpen());
+    const submit = async (turn: Turn) => {
+      const isSaved = Boolean(object) || (await files.saveOpen(path, sent.text));
       if (!isSaved || isFile) {
         if (isSaved) host.saved?.(sent.name, sent.text);
         if (this.shown === sent) editor.note("");
@@ -55,7 +54,7 @@ export class Sender {
         : object
           ? { argv: object.argv, files: { [sent.name]: sent.text } }
           : this.#applyCommand(path);
-      const outcome = await this.#run(command, sent);
+      const outcome = await this.#run(command, sent, turn);
       const isAccepted = outcome.status === 0;
       host.sent?.(command.argv.map(quote).join(" "), sent.text, outcome);
       if (isAccepted && object) files.removeApplied(path, sent.text).catch(() => {});
@@ -75,9 +74,13 @@ export class Sender {
         });
       }
       return isAccepted;
+    };
+    try {
+      return Boolean(await host.lab.inputs.add((turn) => host.inLab(turn, () => submit(turn))));
     } catch (problem) {
       if (this.shown === sent)
         editor.showReport(reportError(explain(problem), context, (problem as Rejection).reason?.params));
+      else if (this.pending.get(sent.name) === sent) host.say(explain(problem));
       return false;
     } finally {
       if (this.pending.get(sent.name) === sent) this.pending.delete(sent.name);
@@ -98,22 +101,20 @@ export class Sender {
     return { argv: ["kubectl", "replace", "--force", "-f", path], files: { [path]: yaml } };
   }
 
-  /** Send a command and wait for its output. Give up if the same file is sent again. */
-  async #run(command: Kubectl, sent: Submission): Promise<Outcome> {
+  /** Send a command and wait for its output. Give up if it's blocked and the same file was sent again. */
+  async #run(command: Kubectl, sent: Submission, turn: Turn): Promise<Outcome & { session: string }> {
     const { editor, host } = this;
     announceCommand();
-    const session = await host.order({ do: "kubectl", ...command });
+    const session = await host.order({ do: "kubectl", ...command }, turn.nextId());
     const lines = [];
-    for (let from = 0; this.pending.get(sent.name) === sent;) {
-      const response = await host.ask<SessionResponse & Partial<Outcome>>({ ask: "session", session, from });
+    for await (const response of host.lab.follow<Progress & Partial<Outcome>>(session, turn)) {
       lines.push(...response.lines);
-      from = response.next;
-      if (response.done) return { lines, problems: response.problems ?? [], status: response.exit_code ?? 0 };
+      if (response.done) return { session, lines, problems: response.problems ?? [], status: response.exit_code ?? 0 };
       if (this.shown === sent) {
         if (host.needsPlay()) editor.note(t("The lab is paused. Press Play to continue."), "paused");
         else editor.note(response.waiting && !host.isPaused() ? because(response.waiting) : t("Sending…"));
       }
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      if (response.blocked && this.pending.get(sent.name) !== sent) break;
     }
     throw new Error("superseded");
   }

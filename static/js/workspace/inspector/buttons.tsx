@@ -87,7 +87,7 @@ export const cli = (...argv: string[]): Pick<Props, "command" | "body"> => ({
 export function RunButton({ label, line, changesLab }: { label: string; line: string; changesLab?: boolean }): VNode {
   const { actions } = useInspector();
   return (
-    <PanelButton changesLab={changesLab} title={line} onClick={() => actions.run(line)}>
+    <PanelButton changesLab={changesLab} title={line} onClick={() => actions.run(line, changesLab)}>
       {label}
     </PanelButton>
   );

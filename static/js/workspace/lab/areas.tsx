@@ -141,6 +141,7 @@ function OverlayView({ session, overlay }: { session: LabSession; overlay: Overl
   ) : (
     <ChaosView
       driver={session.chaosDriver}
+      inputs={session.lab.inputs}
       url={labUrl("chaos")}
       store={store}
       mayRun={store.mayEver}

@@ -25,6 +25,8 @@ export interface Input {
   text: string;
   /** Whether the user entered it at the prompt. */
   isTyped?: boolean;
+  /** Whether it's meant for the user's own machine, so any remote shell is left first. */
+  isLocal?: boolean;
   /** What to print after the prompt, if it isn't `text`. With null, not even the prompt is printed. */
   echo?: string | null;
   /** A remark to print before the line runs. */

@@ -12,6 +12,8 @@ import styles from "./terminal.module.css";
 
 const STARTS_IN_HANGUL = /^\s*\p{Script=Hangul}/u;
 const touch = matchMedia("(max-width: 700px), (pointer: coarse)");
+/** More lines than this wouldn't fit in one row. */
+const QUEUED_SHOWN_MAX = 10;
 
 interface Handlers {
   press(key: Key): void;
@@ -29,6 +31,8 @@ interface State {
   /** Whether the line continues the previous one. */
   isContinued: boolean;
   waiting?: Command["waiting"];
+  /** The lines that were entered and haven't started. */
+  queued?: string[];
 }
 
 export class Screen {
@@ -56,7 +60,7 @@ export class Screen {
   }
 
   update(state: State): void {
-    const { prompt, line, hasGap, isSearching, isContinued, waiting } = (this.#state = state);
+    const { prompt, line, hasGap, isSearching, isContinued, waiting, queued = [] } = (this.#state = state);
     const { handlers } = this;
     const press = (key: Key) => this.#atCursor(() => handlers.press(key));
     const needsLatin = !isContinued && STARTS_IN_HANGUL.test(line.text || this.#lastCommand);
@@ -74,6 +78,11 @@ export class Screen {
               {touch.matches ? t("Tap to stop") : t("Ctrl-C to stop")}
             </button>
           </div>
+        )}
+        {queued.length > 0 && (
+          <p class={styles.queued} data-queued>
+            {queued.slice(0, QUEUED_SHOWN_MAX).map((text) => `${text} ↵ `)}
+          </p>
         )}
         {needsLatin && (
           <p class={styles.hint} role="status">

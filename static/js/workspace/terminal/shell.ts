@@ -1,8 +1,11 @@
-// Runs the terminal's lines, one at a time. The server parses each line, and responds with its output, with commands to
+// Runs the terminal's or a control's lines, one at a time. The server parses each line, and responds with its output, with commands to
 // send, or with a session whose output is polled until it ends.
 
+import { sleep } from "../../core/clock.ts";
 import type { Progress } from "../../core/commands.ts";
 import { type EngineMessage, type Translate, loadTranslator } from "../../core/engine-messages.ts";
+import type { Turn } from "../../core/input-queue.ts";
+import { LabReplaced } from "../../core/lab-client.ts";
 import { tracked } from "../../core/signals.ts";
 import { storage } from "../../storage.js";
 import { because, t } from "../../words.js";
@@ -14,10 +17,13 @@ import type { Screen } from "./screen.tsx";
 import { wrap } from "./wrapping.ts";
 
 const EDITOR_KEY = "clusterlab.editor";
-const POLL_MS = 300;
-const pause = () => new Promise((resolve) => setTimeout(resolve, POLL_MS));
+/** Time for the controllers to react to a write. */
+const REACTION_MS = 300;
 /** A session that runs longer than this shows how to stop it. */
 const BRIEF_MS = 1_500;
+
+let translate: Translate = (text) => text;
+let loadingTranslator: Promise<unknown> | null = null;
 
 /** A shell in a container or on a node. If a session opened it, `exit` ends that session. */
 interface RemoteShell {
@@ -42,8 +48,7 @@ interface LineResponse
   enters?: RemoteShell;
 }
 
-export interface SessionResponse extends Progress {
-  next: number;
+interface SessionResponse extends Progress {
   started: number;
   folder?: string;
   attached?: boolean;
@@ -53,6 +58,7 @@ export interface SessionResponse extends Progress {
 
 export interface Command {
   line: string;
+  turn: Turn;
   prompt: string;
   /** When it started, by `performance.now()`. */
   since: number;
@@ -79,12 +85,13 @@ export class Shell {
   folder = "";
   /** The lines so far of a command that continues on the next line. */
   unfinished = "";
-  #queue: Input[] = [];
+  /** The lines that wait for their turn in the page's input queue. */
+  readonly waiting = new Set<Input>();
   /** The sessions of `port-forward`, which leave the prompt free. */
   #forwards: string[] = [];
   #status: number | null | undefined;
-  #translate: Translate = (text) => text;
-  #loadingTranslator: Promise<unknown> | null = null;
+  /** Ends the running command's turn without waiting for the lab. */
+  #abandon = () => {};
 
   constructor(
     private readonly host: ToolHost,
@@ -102,42 +109,41 @@ export class Shell {
     this.onChange();
   }
 
-  /** Run lines after those that are already waiting. */
-  async run(inputs: Input[]): Promise<void> {
-    this.#queue.push(...inputs);
-    while (!this.running && this.#queue.length) {
-      const next = this.#queue.shift()!;
-      const [first, ...rest] = this.remote || this.unfinished ? [next] : splitSimulatorCommands(next);
-      this.#queue.unshift(...rest);
-      await this.#runNext(first);
-    }
+  /** Add lines to the page's input queue. */
+  enter(inputs: Input[]): void {
+    for (const input of inputs) this.waiting.add(input);
+    for (const input of inputs)
+      this.host.lab.inputs.add(async (turn) => this.waiting.delete(input) && this.run(input, turn), { lane: this });
     this.onChange();
   }
 
-  /** Run lines on the user's own machine, after leaving any remote shell. */
-  runLocally(inputs: Input[]): Promise<void> {
-    if (!this.running)
-      for (let shell = this.remote; shell; shell = shell.outer ?? null) this.#queue.push({ text: "exit" });
-    return this.run(inputs);
+  /** Run a line in a turn that has begun. Return false if it was interrupted, or if its lab was replaced. */
+  async run(input: Input, turn: Turn): Promise<boolean> {
+    while (input.isLocal && this.remote) if (!(await this.#runCommand({ text: "exit" }, turn))) return false;
+    for (const part of this.remote || this.unfinished ? [input] : splitSimulatorCommands(input))
+      if (!(await this.#runCommand(part, turn))) return false;
+    return true;
   }
 
-  /** Stop the running command and drop the waiting lines. Return the command if it has ended. */
+  /** Stop the running command and refuse the waiting lines. Return the command if it has ended. */
   interrupt(): Command | null {
     const { running } = this;
-    this.#queue = [];
+    // A program in a container gets the signal, and may still print something.
+    const ended = running?.isAttached ? null : running;
+    const lines = [...this.waiting].map(({ text }) => text).filter(Boolean);
+    this.waiting.clear();
     this.unfinished = "";
     if (running?.session) this.#cancel(running.session);
-    if (running?.isAttached) {
-      // The program gets the signal, and may still print something.
-      running.isAttached = false;
-      return null;
-    }
-    if (running) {
+    if (running) running.isAttached = false;
+    if (ended) {
       this.screen.print("^C", "muted");
-      this.host.listener?.ended(running, false, "^C");
+      this.host.listener?.ended(ended, false, "^C");
+      this.#setRunning(null);
+      this.#abandon();
     }
-    this.#setRunning(null);
-    return running;
+    if (lines.length)
+      this.screen.print([t("Ctrl-C canceled the lines that were waiting:"), ...lines].join("\n"), "muted");
+    return ended;
   }
 
   stopForwarding(): void {
@@ -146,14 +152,12 @@ export class Shell {
 
   /** Free the prompt for a lesson's next step. In the same lab, the command that completed the step still prints its result. */
   reset(isNewLab: boolean): void {
-    this.#queue = [];
     this.remote = null;
     this.unfinished = "";
-    if (this.running) this.running.isLeftBehind = true;
+    if (this.running?.session) this.running.isLeftBehind = true;
     if (!isNewLab) return;
     this.#forwards = [];
     this.folder = "";
-    this.#setRunning(null);
   }
 
   clear(): void {
@@ -166,39 +170,45 @@ export class Shell {
     this.onChange();
   }
 
+  /** Ctrl-C doesn't wait in the queue. */
   #cancel(session: string): void {
     this.host.order({ do: "cancel", session }).catch(() => {});
   }
 
-  async #runNext({ text, echo = text, note, isTyped = false }: Input): Promise<void> {
+  async #runCommand({ text, echo = text, note, isTyped = false }: Input, turn: Turn): Promise<boolean> {
     const { host, screen, remote, unfinished } = this;
     if (note) screen.output.add({ kind: "note", text: note });
     if (echo !== null) screen.echo(this.prompt, echo, !remote && !unfinished && commandKind(text) === "simulator");
     const line = unfinished ? `${unfinished}\n${text}` : text.trim();
     const command: Command = {
       line,
+      turn,
       prompt: remote?.prompt ?? "",
       since: performance.now(),
       output: { stdout: "", stderr: "" },
       isSilent: echo === null,
       isTyped,
     };
+    const abandoned = new Promise<boolean>((resolve) => (this.#abandon = () => resolve(false)));
     this.#setRunning(command);
-    const hasFailed = await this.#execute(command, line).catch((problem) => {
-      this.#print(command, explain(problem) || String(problem), "error");
+    const executed = host.inLab(turn, () => this.#execute(command, line));
+    const hasFailed = await Promise.race([executed, abandoned]).catch((problem) => {
+      command.isLeftBehind ||= problem instanceof LabReplaced;
+      this.#print(command, explain(problem) || String(problem), command.isLeftBehind ? "muted" : "error");
       return true;
     });
-    if (this.running !== command) return;
+    if (this.running !== command) return false;
     this.#setRunning(null);
-    if (!line || this.unfinished) return;
-    if (!command.isLeftBehind) host.ran?.(line, hasFailed, command.output, isTyped);
+    if (!line || this.unfinished) return true;
+    if (!command.isLeftBehind) host.ran?.(command, hasFailed);
     if (line !== "clear") host.listener?.ended(command, hasFailed);
+    return !command.isLeftBehind;
   }
 
   #print(command: Command, text: string | undefined, tone?: Tone, messages: EngineMessage[] = []): void {
     if (text === undefined || this.running !== command) return;
     if (this.host.ran) command.output[tone === "error" ? "stderr" : "stdout"] += text.replace(/\n?$/, "\n");
-    const translated = this.#translate(text, messages);
+    const translated = translate(text, messages);
     const isOurs = messages.some((message) => text.includes(message.text));
     this.screen.print(isOurs ? wrap(translated, this.screen.output.columns) : text, tone);
     this.host.listener?.printed(command, translated);
@@ -212,9 +222,9 @@ export class Shell {
     if (this.remote && /^(exit|logout)\b/.test(line)) return this.#exit(command, this.remote);
     // A command runs in the present, so a picture of the past would contradict its output.
     host.leavePast();
-    this.#loadingTranslator ??= loadTranslator().then(
-      (translate) => (this.#translate = translate),
-      () => (this.#loadingTranslator = null),
+    loadingTranslator ??= loadTranslator().then(
+      (loaded) => (translate = loaded),
+      () => (loadingTranslator = null),
     );
     for (const warning of await host.files.save(line)) if (!this.unfinished) this.#print(command, warning, "error");
     const response = await host.ask<LineResponse>({
@@ -223,11 +233,11 @@ export class Shell {
       status: this.#status,
       ...(this.remote && { inside: this.remote.argv }),
     });
-    await this.#loadingTranslator;
+    await loadingTranslator;
     if (this.running !== command) return false;
     const { more, edit, enters } = response;
     // A quote that is left open is an error when it's typed, but continues when it's pasted.
-    this.unfinished = more === "line" || (more && (this.unfinished || this.#queue.length)) ? line : "";
+    this.unfinished = more === "line" || (more && (this.unfinished || this.waiting.size)) ? line : "";
     if (this.unfinished) return false;
     command.editsObject = edit !== undefined && edit.kind !== "File";
     command.isReadOnly = !(this.remote || response.waits || response.records || response.orders || edit || enters);
@@ -242,7 +252,8 @@ export class Shell {
   async #carryOut(command: Command, line: string, response: LineResponse): Promise<boolean> {
     const { host } = this;
     const { argv, messages, orders, edit, waits } = response;
-    const startSession = () => host.order({ do: "kubectl", argv });
+    const send = (order: object) => host.order(order, command.turn.nextId());
+    const startSession = () => send({ do: "kubectl", argv });
     // A session also applies what the requests log and store. If the lab refuses it, the response is still valid.
     const recording = response.records && host.mayCommand && (await startSession().catch(() => ""));
     if (recording) return Boolean((this.#status = await this.#follow(command, recording)));
@@ -251,7 +262,7 @@ export class Shell {
     // It starts with what to try first, and is taller than most terminals here.
     if (line === "help") this.screen.showLatest();
     this.#print(command, response.stderr || undefined, "error", messages);
-    for (const order of orders ?? []) await host.order(order);
+    for (const order of orders ?? []) await send(order);
     if (orders && !command.isSilent) this.#print(command, t("done"), "success");
     // `kubectl edit` uses the editor that the learner chose last.
     if (edit?.kind === "File") storage.setItem(EDITOR_KEY, /^vim?\s/.test(line) ? "vim" : "");
@@ -263,7 +274,7 @@ export class Shell {
     }
     const status = (this.#status = waits ? await this.#follow(command, await startSession()) : response.status);
     // The next pasted line would otherwise run before the controllers have reacted to this one.
-    if (waits && this.#queue.length) await pause();
+    if (waits && this.waiting.size) await sleep(REACTION_MS);
     if (waits && status === 0 && response.opens) await host.preload(response.opens);
     if (response.editor_line && this.running === command && !(response.needs_success && status))
       return this.#execute(command, response.editor_line);
@@ -284,19 +295,16 @@ export class Shell {
   async #follow(command: Command, session: string, from = 0): Promise<number | null | undefined> {
     command.session = session;
     // Ctrl-C may have come before the session had an id.
-    if (this.running !== command) this.#cancel(session);
-    while (this.running === command) {
-      const { isLeftBehind } = command;
-      const response = await this.host.ask<SessionResponse>({ ask: "session", session, from });
+    if (this.running !== command) return void this.#cancel(session);
+    for await (const response of this.host.lab.follow<SessionResponse>(session, command.turn, from)) {
       for (const { text, stream } of response.lines)
         this.#print(command, text, stream === "stderr" ? "error" : undefined, response.messages);
-      from = response.next;
       this.folder = response.folder ?? "";
       if (response.done) return response.exit_code;
-      if (this.running !== command || isLeftBehind) return;
+      if (this.running !== command || (command.isLeftBehind && response.blocked)) return;
       command.isAttached ??= response.attached || undefined;
       if (response.enters) {
-        this.remote = { ...response.enters, session, from };
+        this.remote = { ...response.enters, session, from: response.next };
         return;
       }
       if (response.waiting?.key === "forwarding") {
@@ -312,7 +320,7 @@ export class Shell {
       }
       command.waiting = this.#describeWait(command, response);
       this.onChange();
-      await pause();
+      if (response.blocked) this.host.blocked?.(session);
     }
   }
 

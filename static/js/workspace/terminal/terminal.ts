@@ -1,5 +1,6 @@
 // The terminal's prompt. It edits, recalls and completes the line, and hands finished lines to the shell.
 
+import type { Turn } from "../../core/input-queue.ts";
 import { storage } from "../../storage.js";
 import { t } from "../../words.js";
 import type { ToolHost } from "../tools.tsx";
@@ -26,6 +27,13 @@ import { type Command, Shell } from "./shell.ts";
 
 const HISTORY_KEY = "clusterlab.history";
 const COMPLETIONS_MAX = 60;
+
+interface ControlOptions extends Pick<ToolHost, "ran"> {
+  /** Printed in place of the lines that nobody would type. */
+  note?: string;
+  /** Whether the control was used again while a line was blocked, which makes its remaining lines pointless. */
+  isReplaced?(): boolean;
+}
 
 export class Terminal {
   line: Line = empty(JSON.parse(storage.getItem(HISTORY_KEY) ?? "[]"));
@@ -62,8 +70,14 @@ export class Terminal {
     return this.shell.running;
   }
 
-  /** Put a command at the prompt, as if it had been typed. */
+  /** Whether the prompt has text that the user typed and hasn't entered. */
+  get hasTyping(): boolean {
+    return this.line.text !== "" && this.line.text !== this.#prefilled;
+  }
+
+  /** Put a command at the prompt, unless the user is typing there. */
   put(text: string): void {
+    if (this.hasTyping) return this.#draw();
     this.#historyKeys.reset();
     this.#prefilled = text;
     this.line = prefill(this.line.history, text);
@@ -87,7 +101,7 @@ export class Terminal {
       // A here-document's lines stay as they are.
       const text = this.shell.unfinished ? typed : expandHistory(typed, this.line.history.at(-1));
       this.#remember([text]);
-      this.shell.run([{ text, isTyped: true }]);
+      this.shell.enter([{ text, isTyped: true }]);
     } catch (error) {
       this.#echoLine();
       this.screen.print((error as Error).message, "error");
@@ -97,24 +111,38 @@ export class Terminal {
     return true;
   }
 
-  /** Run a button's line. */
-  run(text: string): void {
-    this.#remember([text]);
-    this.shell.runLocally([{ text }]);
+  /** Run a button's line at the prompt. One that changes the lab doesn't wait for a prompt that is in use. */
+  run(text: string, changesLab = false): void {
+    if (this.running && (changesLab || commandKind(text) === "simulator"))
+      return void this.host.lab.inputs.add((turn) => this.runForControl([text], turn));
+    this.put("");
+    this.#addToHistory([text]);
+    this.shell.enter([{ text, isLocal: true }]);
   }
 
-  /** Run a control's lines, and leave the prompt's text alone. `note` is printed in place of the hidden lines. */
-  runForControl(lines: string[], note: string): void {
-    const { text, at } = this.line;
-    this.#remember(lines.filter((line) => commandKind(line) === "real"));
-    this.line = { ...this.line, text, at };
-    this.shell.runLocally(controlInputs(lines, note));
+  /** Run a control's lines in a shell of their own, so that only the screen is shared with the prompt. */
+  async runForControl(lines: string[], turn: Turn, { note = "", isReplaced, ran }: ControlOptions = {}): Promise<void> {
+    const host: ToolHost = Object.assign(Object.create(this.host), ran && { ran });
+    const shell = Object.assign(new Shell(host, this.screen, () => {}), { folder: this.shell.folder });
+    this.#addToHistory(lines.filter((line) => commandKind(line) === "real"));
+    const inputs = controlInputs(lines, note);
+    for (const input of inputs) shell.waiting.add(input);
+    for (const input of inputs) {
+      shell.waiting.delete(input);
+      if (!(await shell.run(input, turn)) || (turn.isAside && isReplaced?.())) return;
+    }
   }
 
-  /** Start with an empty prompt, for a lesson's next step or lab. The output stays. */
+  /** Free the prompt for a lesson's next step or lab. The output and what the user has typed stay. */
   reset(isNewLab: boolean): void {
     this.shell.reset(isNewLab);
     this.put("");
+  }
+
+  #addToHistory(commands: string[]): void {
+    const { text, at } = this.line;
+    this.#remember(commands);
+    this.line = { ...this.line, text, at };
   }
 
   /** Empty the prompt, and add commands to the history. */
@@ -131,7 +159,7 @@ export class Terminal {
       this.#prefilled = this.line.text;
     }
     if (recalled) this.line = recalled;
-    else if (key.name === "delete" && this.shell.remote && !this.line.text) this.shell.run([{ text: "exit" }]);
+    else if (key.name === "delete" && this.shell.remote && !this.line.text) this.shell.enter([{ text: "exit" }]);
     else if (key.name === "enter") this.submit(this.line.text);
     else if (key.name === "interrupt") this.#interrupt();
     else if (key.name === "clear") this.shell.clear();
@@ -148,7 +176,7 @@ export class Terminal {
     this.line = dropPrefilled(line, this.#prefilled);
     this.#historyKeys.reset();
     if (completed.length) storage.setItem(HISTORY_KEY, JSON.stringify(line.history));
-    this.shell.run(completed.map((text) => ({ text, isTyped: true })));
+    this.shell.enter(completed.map((text) => ({ text, isTyped: true })));
   }
 
   #interrupt(): void {
@@ -161,7 +189,7 @@ export class Terminal {
     if (!running) this.#echoLine("^C");
     if (!shell.running) this.#remember([]);
     // Ctrl-C is how a watch ends, so what it printed counts.
-    if (stopped?.output.stdout) this.host.ran?.(stopped.line, false, stopped.output, stopped.isTyped);
+    if (stopped?.output.stdout) this.host.ran?.(stopped, false);
   }
 
   #completions(): { from: number; options: string[] } {
@@ -223,6 +251,7 @@ export class Terminal {
       isSearching: Boolean(searchPrompt),
       isContinued: Boolean(unfinished),
       waiting: running?.waiting,
+      queued: [...this.shell.waiting].map(({ text }) => text).filter(Boolean),
     });
     if (!running)
       this.host.listener?.typed(unfinished ? `${unfinished}\n${line.text}` : line.text, remote?.prompt ?? "");

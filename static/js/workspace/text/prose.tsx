@@ -86,7 +86,8 @@ export function mainButton(label: ComponentChildren, onClick?: () => unknown, at
         type="button"
         class={onClick ? "main" : "main off"}
         aria-disabled={!onClick || undefined}
-        onClick={onClick}
+        // The second click of a double click would land on the next screen's button.
+        onClick={({ detail }) => detail > 1 || onClick?.()}
         {...attributes}
       >
         {label}

@@ -1,7 +1,7 @@
 // Present in a free lab, which adds Undo and Invite.
 
 import type { VNode } from "preact";
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { labUrl } from "../../../core/lab.ts";
 import { send } from "../../../core/requests.ts";
 import { say } from "../../../ui/notice.ts";
@@ -25,17 +25,18 @@ interface Props {
 
 export function PresentedLab({ session, hasControls, mayInvite, onMove, onExit }: Props): VNode {
   const presentation = useMemo(() => new Presentation(session, hasControls), [session, hasControls]);
-  const undoing = useRef(Promise.resolve());
   const [isInviting, setInviting] = useState(false);
 
-  /** Each undo has to name the lab that the previous one led to. */
   function undo(): void {
-    undoing.current = undoing.current
-      .then(async () => {
-        const { lab, undone } = await send<{ lab: string; undone: string }>(labUrl("undo"), {});
-        onMove(lab);
-        if (undone) say(t("Undone: {command}", { command: undone }));
-      })
+    session.lab.inputs
+      .add(
+        async () => {
+          const { lab, undone } = await send<{ lab: string; undone: string }>(labUrl("undo"), {});
+          onMove(lab);
+          if (undone) say(t("Undone: {command}", { command: undone }));
+        },
+        { rewinds: true },
+      )
       .catch(report);
   }
 

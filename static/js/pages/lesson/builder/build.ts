@@ -24,7 +24,10 @@ export class Build {
     const {
       isPhone,
       run: { phase },
-      dock: { offered, wanted },
+      dock: {
+        prompt: { offered },
+        wanted,
+      },
     } = this.player;
     // Source code has the learner's own words, and a prefilled solution only has to be run.
     const isSource = wanted.file && !/\.ya?ml$|Dockerfile$/.test(wanted.file);
@@ -89,7 +92,7 @@ export class Build {
       },
     } = this;
     const [{ name, applies }, text, { task }] = [part, fileText(part, this.picks), this.#current()];
-    const replaced = await dock.restoreFile(name, text, "builder");
+    const replaced = await dock.file.restore(name, text, "builder");
     if (replaced && replaced !== this.#built.get(name)) await player.act("keep", { step, files: { [name]: replaced } });
     this.#built.set(name, text);
     const isAccepted = await (applies || editor.isFile ? editor.send() : files.saveOpen());

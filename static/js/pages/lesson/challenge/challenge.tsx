@@ -168,13 +168,10 @@ export function ChallengeHelp({ player }: { player: Player }): VNode {
   } = player;
   const { passed, tradeoff, is_open: isOpen, is_improving: isImproving } = player.challenge!;
 
-  async function test(): Promise<void> {
+  function test(): void {
     player.hint = 0;
     if (player.isPhone) dock.show("");
-    const [failure] = await dock.files.save();
-    if (!failure) return playback.test();
-    dock.show("editor");
-    dock.editor.note(failure, "bad");
+    playback.test();
   }
 
   function toggleHints(): void {

@@ -3,6 +3,7 @@
 // A check plays as soon as the server has graded it, and its result is held back until it has been shown.
 
 import { failedParts } from "../../../cluster/failures.ts";
+import { sleep } from "../../../core/clock.ts";
 import { prefersReducedMotion } from "../../../core/reduced-motion.ts";
 import { tracked } from "../../../core/signals.ts";
 import { say } from "../../../ui/notice.ts";
@@ -18,8 +19,6 @@ const CHECK_MS_MAX = 6_000;
 const PAUSE_MS = 600;
 /** How often to look for a new result in the state that the player polls. */
 const LOOK_MS = 50;
-
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 export class Playback {
   /** The check that's in the picture, or on its way there. */
@@ -40,7 +39,6 @@ export class Playback {
     const { player } = this;
     const { tests, checks, staged = [] } = player.challenge!;
     this.close();
-    const turn = this.#turn;
     const pauseMs = Math.min(PAUSE_MS, TEST_MS / 3 / checks.length);
     const checkMs = Math.min(CHECK_MS_MAX, (TEST_MS - pauseMs * checks.length) / staged.length);
     let isSkipped = prefersReducedMotion();
@@ -48,7 +46,9 @@ export class Playback {
     const linger = (ms: number) => isSkipped || Promise.race([sleep(ms), skipped]);
     this.isTesting = true;
     this.passed = [];
-    await player.act("test");
+    if (!(await player.act("test", {}, () => this.#prepareTest()))) return this.close();
+    const turn = this.#turn;
+    if (!this.isTesting) return;
     const job = player.waitForJob();
     for (const { id } of checks) {
       const graded = await this.#waitForGrade(id, tests, job);
@@ -66,6 +66,18 @@ export class Playback {
     // A pass, like a check in which nothing happens, is about the lab as it is.
     if (player.challenge?.checks.find(({ passed }) => passed === false)?.id === this.check) this.stay();
     else this.close();
+  }
+
+  /** Save the editor's files, and return whether that worked. */
+  async #prepareTest(): Promise<boolean> {
+    const { dock, lab } = this.player;
+    // An undo that was still ahead of the test has closed the playback.
+    this.isTesting = true;
+    const [failure] = await lab.unlessReplaced(dock.files.save()).catch((error: Error) => [error.message]);
+    if (!failure) return true;
+    dock.show("editor");
+    dock.editor.note(failure, "bad");
+    return false;
   }
 
   /** Go to the end of the test. */

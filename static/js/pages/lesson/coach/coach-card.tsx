@@ -14,10 +14,13 @@ import type { Screen } from "./screen.ts";
 export function CoachCard({ player }: { player: Player }): VNode {
   const { message } = player.coach;
   const { dock } = player;
-  useLayoutEffect(() => dock.followFeedback(), [message, dock.shown, dock.explainsMistake, dock.editor.report]);
+  useLayoutEffect(
+    () => dock.file.followFeedback(),
+    [message, dock.shown, dock.file.explainsMistake, dock.editor.report],
+  );
   return (
     <div class={styles.region} aria-live="polite">
-      {message && !dock.explainsMistake && (
+      {message && !dock.file.explainsMistake && (
         <Card
           key={message.name ? message.name + (message.cause ?? "") : message.symptom}
           message={message}

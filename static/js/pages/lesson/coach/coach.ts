@@ -77,8 +77,7 @@ export class Coach {
       ? { text, written: text.split("\n").filter((line) => line.trim() && !original.includes(line)) }
       : undefined;
     this.#file = { ...this.#file, dueAt: 0, isNewer: false, ...(applies && { applied: sent ?? this.#file.text }) };
-    const isControl = dock.controlLines.includes(result.line);
-    const isOffered = isControl
+    const isOffered = result.isControl
       ? !(result.hasFailed && player.controls.all.some(({ kind }) => kind === "text"))
       : !file && !result.hasFailed && commandsOf(run).includes(result.line);
     const line = (await this.#load()).lookupFor(result);
@@ -129,8 +128,9 @@ export class Coach {
 
   /** Whether a failed command is running again, which outdates the message about it. */
   get #isRetrying(): boolean {
-    const [last, running] = [this.attempts.at(-1), this.player.dock.terminal?.running];
-    return Boolean(last?.hasFailed && running && parse(running.line).verb === parse(last.line).verb);
+    const { dock, controls } = this.player;
+    const [last, line] = [this.attempts.at(-1), dock.terminal?.running?.line ?? (controls.isRunning && controls.line)];
+    return Boolean(last?.hasFailed && line && parse(line).verb === parse(last.line).verb);
   }
 
   async #load(): Promise<typeof Rules> {

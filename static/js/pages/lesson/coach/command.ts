@@ -4,6 +4,8 @@
 export interface Result {
   line: string;
   hasFailed: boolean;
+  /** Whether one of the step's controls ran it. */
+  isControl?: boolean;
   stdout: string;
   stderr: string;
 }

@@ -108,7 +108,7 @@ function Power({ controls, control, item }: Props): VNode {
 }
 
 function Switch({ controls, control, item, label }: Props): VNode {
-  const isOn = controls.value(control, item) === "on";
+  const isOn = controls.chosen(control, item) === "on";
   return (
     <button
       type="button"
@@ -125,7 +125,7 @@ function Switch({ controls, control, item, label }: Props): VNode {
 }
 
 function Choice({ controls, control, item, label }: Props): VNode {
-  const current = controls.value(control, item);
+  const current = controls.chosen(control, item);
   return (
     <span class={styles.choice} role="group" aria-label={label}>
       {item && <span>{label}</span>}
@@ -134,7 +134,7 @@ function Choice({ controls, control, item, label }: Props): VNode {
           key={value}
           aria-pressed={value === current}
           aria-busy={value === controls.requested(control, item)}
-          onClick={() => value !== current && controls.choose(control, item, value)}
+          onClick={() => (value !== current || controls.isStale) && controls.choose(control, item, value)}
         >
           {text}
         </Button>
@@ -147,7 +147,7 @@ function Slider({ controls, control, item, label }: Props): VNode {
   const [dragged, setDragged] = useState<string>();
   const { options } = control;
   const requested = controls.requested(control, item);
-  const shown = dragged ?? requested ?? controls.value(control, item);
+  const shown = dragged ?? controls.chosen(control, item);
   const exact = options.findIndex(({ value }) => value === shown);
   // A typed command can set a value between two stops.
   const position = exact >= 0 ? exact : options.filter(({ value }) => parseFloat(value) < parseFloat(shown)).length;

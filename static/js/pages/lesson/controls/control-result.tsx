@@ -5,16 +5,16 @@ import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
 import styles from "./controls.module.css";
 
-export function ControlResult({ player: { dock } }: { player: Player }): ComponentChildren {
+export function ControlResult({ player: { dock, controls } }: { player: Player }): ComponentChildren {
   return (
     dock.shown !== "terminal" && (
       <>
-        {dock.controlOutput && (
+        {controls.output && (
           <pre class={styles.output} role="status" tabIndex={0}>
-            {dock.controlOutput}
+            {controls.output}
           </pre>
         )}
-        {dock.controlLine && (
+        {controls.line && (
           <button type="button" class={styles.command} onClick={() => dock.show("terminal")}>
             {t("Show the command")}
           </button>

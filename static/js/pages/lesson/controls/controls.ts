@@ -1,6 +1,10 @@
 // A step's controls (clusterlab/content/lessons/controls.py): what they show, and how they run their commands.
 
+import type { Turn } from "../../../core/input-queue.ts";
 import { tracked } from "../../../core/signals.ts";
+import { say } from "../../../ui/notice.ts";
+import { t } from "../../../words.js";
+import { commandKind } from "../../../workspace/terminal/command-kind.ts";
 import type { Player } from "../player.ts";
 
 export interface Option {
@@ -21,16 +25,35 @@ export interface Control {
 /** Quote what the learner typed, so that it stays one argument. */
 const quote = (text: string) => (/^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
-const QUEUED_TAPS_MAX = 5;
+/** People run these commands for their output. */
+const READS = /^(curl|kubectl (get|exec|logs|describe|top|auth|--server\S*)) /;
 
-/** Deleting a pod a second time could hit its replacement, which has the same name in a StatefulSet. */
-const isRepeatable = ({ kind, run }: Control) => kind === "tap" && !run.join().includes("kubectl delete");
+/**
+ * Whether each press counts. Choosing a setting twice asks for the same thing, and deleting a pod twice could hit its
+ * replacement, which has the same name in a StatefulSet.
+ */
+const isRepeatable = ({ kind, run }: Control) =>
+  kind === "button" || (kind === "tap" && !run.join().includes("kubectl delete"));
+
+/** One use of a control. */
+interface Request {
+  control: Control;
+  item: string;
+  value: string;
+  step: string;
+}
 
 export class Controls {
   /** What the learner last entered in each text control. */
   readonly entered = new Map<string, string>();
-  /** The choice whose commands are still running, and how many more taps wait for their turn. */
-  @tracked accessor #requested: { control: string; item: string; value: string; queued: number } | null = null;
+  /** The last command of the control that was used last, if people type it on a real system. */
+  @tracked accessor line = "";
+  /** What that control printed, if it failed or if its output is the point. */
+  @tracked accessor output = "";
+  #hasFailed = false;
+  /** The requests that are waiting or running, oldest first. */
+  @tracked accessor #requests: Request[] = [];
+  @tracked accessor #running: Request[] = [];
 
   constructor(private readonly player: Player) {}
 
@@ -43,6 +66,16 @@ export class Controls {
     return this.player.mayChange && !this.player.run.state.retry;
   }
 
+  /** Whether a command of this step's controls is running. */
+  get isRunning(): boolean {
+    return this.#running.some(({ step }) => step === this.player.run.state.step);
+  }
+
+  /** Whether an undo is about to change the controls' values. */
+  get isStale(): boolean {
+    return this.player.inputs.isRewinding;
+  }
+
   get isPictureBehind(): boolean {
     return Boolean(this.player.lab.store.beat);
   }
@@ -53,21 +86,27 @@ export class Controls {
 
   /** Return the names of a control's items. A control without items has one, with an empty name. */
   items({ name, has_items: hasItems }: Control): string[] {
-    const items = this.#read(`${name}.each`);
+    const items = this.player.watch?.readings?.[`${name}.each`];
     return hasItems ? (Array.isArray(items) ? items.map(String) : []) : [""];
   }
 
-  /** Return the option that the lab reports. */
+  /** Return the option that the lab reports. It doesn't wait for the picture, or a slider would jump back meanwhile. */
   value(control: Control, item: string): string {
-    if (control.kind === "power") return this.player.lab.store.table("machine")[item]?.power === "off" ? "off" : "on";
-    const reading = this.#read(`${control.name}.value`);
-    const value = Array.isArray(reading) ? reading[this.items(control).indexOf(item)] : reading;
+    const { store } = this.player.lab;
+    if (control.kind === "power") return store.table("machine")[item]?.power === "off" ? "off" : "on";
+    const { [`${control.name}.value`]: reading, [`${control.name}.each`]: items = [""] } = store.readings;
+    const value = Array.isArray(reading) ? reading[[items].flat().map(String).indexOf(item)] : reading;
     return control.kind === "switch" ? (value === true ? "on" : "off") : String(value ?? "");
   }
 
   /** Return the option that the lab hasn't confirmed yet, if any. */
-  requested({ name }: Control, item: string): string | undefined {
-    return this.#requested?.control === name && this.#requested.item === item ? this.#requested.value : undefined;
+  requested(control: Control, item: string): string | undefined {
+    return this.#latestRequest(control, item)?.value;
+  }
+
+  /** Return the option that the control will have once the learner's input has been applied. */
+  chosen(control: Control, item: string): string {
+    return this.requested(control, item) ?? this.value(control, item);
   }
 
   /** Return the control of some kind that has an item. */
@@ -75,32 +114,67 @@ export class Controls {
     return this.all.find((control) => control.kind === kind && this.items(control).includes(item));
   }
 
-  async choose(control: Control, item: string, value = ""): Promise<void> {
-    const {
-      player,
-      player: { moment },
-    } = this;
-    if (!this.areEnabled) return;
-    if (this.requested(control, item) === value) {
-      if (isRepeatable(control) && this.#requested!.queued < QUEUED_TAPS_MAX) this.#requested!.queued += 1;
-      return;
-    }
-    if (control.kind === "text") this.entered.set(control.name, value);
-    const option = control.options.find((each) => each.value === value);
-    const lines = option?.run ?? control.run;
-    const fields = { "{item}": item, "{value}": control.kind === "text" ? quote(value) : value };
-    const note = [control.label, item, option?.label ?? value].filter(Boolean).join(" · ");
-    const request = (this.#requested = { control: control.name, item, value, queued: 0 });
-    do {
-      await player.dock.runForControl(
-        lines.map((line) => line.replace(/\{item\}|\{value\}/g, (name) => fields[name as keyof typeof fields])),
-        note,
-      );
-    } while (request.queued-- > 0 && player.moment === moment && this.areEnabled && this.items(control).includes(item));
-    if (this.#requested === request) this.#requested = null;
+  /** Forget the output that the lesson's new position isn't about. */
+  follow(): void {
+    const { state, step } = this.player.run;
+    if (!["run", "see", "after"].includes(state.phase)) this.line = this.output = "";
+    // A task with a goal has been solved in spite of that error.
+    if (this.#hasFailed && !step.do?.terminal) this.output = "";
   }
 
-  #read(name: string): unknown {
-    return this.player.watch?.readings?.[name];
+  /** Add a use of a control to the page's input queue. */
+  async choose(control: Control, item: string, value = ""): Promise<void> {
+    const { inputs, run, playback } = this.player;
+    if (this.requested(control, item) === value && !isRepeatable(control) && !this.isStale) return;
+    if (control.kind === "text") this.entered.set(control.name, value);
+    if (!playback.isTesting) playback.close();
+    const request = { control, item, value, step: run.state.step };
+    const slider = control.kind === "slider" ? `${control.name} ${item}` : undefined;
+    this.#requests = [...this.#requests, request];
+    await inputs.add((turn) => this.#run(request, turn), { slider });
+    this.#requests = this.#requests.filter((other) => other !== request);
+  }
+
+  #latestRequest({ name }: Control, item: string): Request | undefined {
+    const { step } = this.player.run.state;
+    return this.#requests.findLast((each) => each.control.name === name && each.item === item && each.step === step);
+  }
+
+  async #run(request: Request, turn: Turn): Promise<void> {
+    const {
+      player,
+      player: { dock, run },
+    } = this;
+    const { control, item, value, step } = request;
+    const option = control.options.find((each) => each.value === value);
+    const fields: Record<string, string> = {
+      "{item}": item,
+      "{value}": control.kind === "text" ? quote(value) : value,
+    };
+    const lines = (option?.run ?? control.run).map((line) =>
+      line.replace(/\{item\}|\{value\}/g, (name) => fields[name]),
+    );
+    const note = [control.label.replace("{item}", "").trim(), item, option?.label ?? value].filter(Boolean).join(" · ");
+    await player.waitForLab();
+    const terminal = await dock.loadTerminal();
+    if (step !== run.state.step || !this.areEnabled)
+      return say(t("The lesson moved on first, so this wasn’t applied: {action}", { action: note }));
+    if (!player.lab.store.isPlaying && !player.isExperimenting) dock.host.play();
+    dock.introduce("terminal");
+    this.output = "";
+    this.line = lines.findLast((line) => commandKind(line) === "real") ?? "";
+    this.#running = [...this.#running, request];
+    await terminal.runForControl(lines, turn, {
+      note,
+      isReplaced: () => !isRepeatable(control) && this.#latestRequest(control, item) !== request,
+      ran: (command, hasFailed) => {
+        // A blocked command can outlast its step.
+        if (step !== run.state.step) return;
+        this.#hasFailed = hasFailed;
+        if (hasFailed || READS.test(command.line)) this.output = command.output[hasFailed ? "stderr" : "stdout"].trim();
+        dock.noteResult(command, hasFailed, true);
+      },
+    });
+    this.#running = this.#running.filter((other) => other !== request);
   }
 }

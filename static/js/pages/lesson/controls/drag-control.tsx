@@ -61,7 +61,7 @@ export function DragControl({ controls, control }: { controls: Controls; control
   const items = controls.items(control);
 
   function moveTo(item: string, place?: string): void {
-    if (item && place !== undefined && place !== controls.value(control, item)) controls.choose(control, item, place);
+    if (item && place !== undefined && place !== controls.chosen(control, item)) controls.choose(control, item, place);
     setHeld("");
   }
 
@@ -90,12 +90,12 @@ export function DragControl({ controls, control }: { controls: Controls; control
 
   return (
     <div class={styles.places}>
-      {items.filter((item) => !control.options.some(({ value }) => value === controls.value(control, item))).map(chip)}
+      {items.filter((item) => !control.options.some(({ value }) => value === controls.chosen(control, item))).map(chip)}
       {control.options.map(({ value, label }) => (
         <div key={value} class={styles.place} role="group" aria-label={label} data-place={value}>
           <small>{label}</small>
-          {items.filter((item) => controls.value(control, item) === value).map(chip)}
-          {held && controls.value(control, held) !== value && (
+          {items.filter((item) => controls.chosen(control, item) === value).map(chip)}
+          {held && controls.chosen(control, held) !== value && (
             <button type="button" class={styles.target} onClick={() => moveTo(held, value)}>
               {t("Move here")}
             </button>

@@ -70,7 +70,7 @@ export function skip(player: Player): void {
   player.isGivingUp = true;
   if (run.state.solved) player.act("pass");
   // The next question may be about the command's output, so it runs in the terminal.
-  else if (player.isLooking && !dock.isRunning) dock.run(dock.model);
+  else if (player.isLooking && !dock.isRunning) dock.run(dock.prompt.model);
   else player.act("skip");
 }
 

@@ -128,7 +128,7 @@ function Command({ player, line }: { player: Player; line: string }): VNode {
   async function use(): Promise<void> {
     if (player.isPhone) player.toggleNotes();
     dock.show("terminal");
-    await dock.prefill(line);
+    await dock.prompt.prefill(line);
     dock.focusTerminal();
   }
 

@@ -1,5 +1,6 @@
 // The lesson's picture: a step's figures or view, with its highlights and the controls that are part of it.
 
+import { flush } from "../../../core/draw.ts";
 import { tracked, Revision } from "../../../core/signals.ts";
 import { storage } from "../../../storage.js";
 import { isMany } from "../../../cluster/size.ts";
@@ -49,10 +50,7 @@ export class LessonPicture {
       ({ target }) => (target as Element).closest("button") || player.lab.store.select(null),
     );
     // A test's replay looks like the lab, so learners try to drag or press things in it.
-    place.addEventListener(
-      "pointerup",
-      () => player.controls.all.length > 0 && !player.playback.isTesting && player.playback.close(),
-    );
+    place.addEventListener("pointerdown", (event) => this.#pressThroughReplay(event));
   }
 
   /** The view on screen. In an incident, the learner chooses it. */
@@ -119,6 +117,17 @@ export class LessonPicture {
     // The next step's picture should appear together with its text.
     this.#views.figures.load(run.lesson.steps[run.lesson.steps.indexOf(run.step) + 1]?.figures ?? []);
     this.#scrolling.follow(this.#subjects(light), player.moment);
+  }
+
+  /** Return to the learner's lab, and pass a press on an object to the chip that it has there. */
+  #pressThroughReplay(event: PointerEvent): void {
+    const { controls, playback } = this.player;
+    if (!controls.all.length || !playback.replay || playback.isTesting) return;
+    const { key = "", node: name = key } =
+      (event.target as Element).closest<HTMLElement>("[data-key], [data-node]")?.dataset ?? {};
+    playback.close();
+    flush();
+    this.place.querySelector(`[data-chip="${CSS.escape(name)}"]`)?.dispatchEvent(new PointerEvent(event.type, event));
   }
 
   /** Return the elements to keep in view: the selected object, or else the highlighted ones. */

@@ -20,7 +20,7 @@ export const offer = (label: string, onClick: () => unknown): VNode => (
 
 /** Draw the way back to a step's editor or terminal, after it was closed. */
 export function reopenButton({ dock }: Player): VNode | false {
-  if (dock.isFileExplained && !dock.shown) return offer(t("Open the file again"), () => dock.show("editor"));
+  if (dock.file.isExplained && !dock.shown) return offer(t("Open the file again"), () => dock.show("editor"));
   return (
     !dock.showsWanted &&
     offer(dock.wanted.file ? t("Open the file again") : t("Open the terminal again"), () => dock.reopen())

@@ -68,4 +68,4 @@ export function task(player: Player): VNode {
 
 /** A prefilled command has the main button. */
 const offeredCommands = ({ run, dock, isLooking }: Player): string[] =>
-  commandsOf(run).filter((line) => !isLooking || line !== dock.model);
+  commandsOf(run).filter((line) => !isLooking || line !== dock.prompt.model);

@@ -10,7 +10,7 @@ export function toolButton({ dock, dock: { build, editor, files, wanted }, isPho
     return mainButton(build.label, build.isReady ? () => build.send() : undefined, { "data-build": true });
   if (dock.shown === "editor" && editor.name) {
     // Saving a file changes nothing until a command uses it.
-    const isSaved = editor.isFile && files.status === "saved" && files.text !== dock.file?.original;
+    const isSaved = editor.isFile && files.status === "saved" && files.text !== dock.file.opened?.original;
     const needsCommand = run.phase.solutions?.some((line) => /^(kubectl|docker) /.test(line));
     if (isSaved && needsCommand) return mainButton(t("Open the terminal"), () => dock.choose("terminal", true));
     return mainButton(editor.isFile ? t("Save") : t("Apply"), () => editor.send(), { "data-apply": true });
@@ -21,8 +21,8 @@ export function toolButton({ dock, dock: { build, editor, files, wanted }, isPho
   // A phone's terminal has its own button beside the field.
   return (
     dock.shown === "terminal" &&
-    dock.isReadyToRun &&
+    dock.prompt.isReadyToRun &&
     !isPhone &&
-    mainButton(t("Run"), () => dock.submit(), { "data-run": true })
+    mainButton(t("Run"), () => dock.prompt.submit(), { "data-run": true })
   );
 }

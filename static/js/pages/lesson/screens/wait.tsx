@@ -97,7 +97,7 @@ export function resumeButton(player: Player): VNode | false {
   return (
     isPaused &&
     !isWithin(pause.since, STALLED_MS) &&
-    offer(t("The lab is paused. Resume"), () => player.lab.order({ pace: { paused: false } }).catch(() => {}))
+    offer(t("The lab is paused. Resume"), () => player.lab.enter({ pace: { paused: false } }).catch(() => {}))
   );
 }
 

@@ -1,0 +1,103 @@
+// A page's input queue. Presses, typed lines, Undo and Test take effect one at a time, in the order they were entered.
+//
+// An input is a job that holds the queue until it ends. The job shows its own result, or the reason it was refused.
+
+import { Revision } from "./signals.ts";
+import { newId } from "./socket.ts";
+
+export interface Turn {
+  /** Return an ID for the input's next command. Undo takes back all the commands of one input. */
+  nextId(): string;
+  /** Let later inputs pass, because the lab reports that this one is blocked. */
+  stepAside(): void;
+  /** After stepping aside, wait until no other input is taking effect. */
+  resume(): Promise<void>;
+  readonly isAside: boolean;
+}
+
+export const newInputId = (): string => `input-${newId()}`;
+
+interface Options {
+  /** Inputs in one lane never pass each other, as lines in a terminal don't. */
+  lane?: object;
+  /** Names a slider. Its move replaces its previous one, if that is last in the queue and hasn't started. */
+  slider?: string;
+  /** Goes before the inputs that haven't started. */
+  isUrgent?: boolean;
+  /** The input replaces the lab, so the picture is stale until it ends. */
+  rewinds?: boolean;
+}
+
+interface Entry extends Options {
+  state: "waiting" | "active" | "aside" | "resuming";
+  start(): void;
+  drop(): void;
+}
+
+export class InputQueue {
+  #entries: Entry[] = [];
+  readonly #revision = new Revision();
+
+  /** How many inputs are on their way, apart from those that wait for a blocked command. */
+  get pending(): number {
+    this.#revision.watch();
+    return this.#unblocked().length;
+  }
+
+  get isRewinding(): boolean {
+    this.#revision.watch();
+    return this.#entries.some(({ rewinds }) => rewinds);
+  }
+
+  /** Run a job in its turn, which may be before this returns. A slider's move that was replaced resolves to undefined. */
+  add<Result>(job: (turn: Turn) => Promise<Result> | Result, options: Options = {}): Promise<Result | undefined> {
+    return new Promise((resolve) => {
+      const entry: Entry = {
+        ...options,
+        state: "waiting",
+        start: () => resolve(this.#run(entry, job)),
+        drop: () => resolve(undefined),
+      };
+      const last = this.#entries.at(-1);
+      if (entry.slider && last?.slider === entry.slider && last.state === "waiting") this.#entries.pop()!.drop();
+      if (entry.isUrgent) this.#entries.unshift(entry);
+      else this.#entries.push(entry);
+      this.#advance();
+    });
+  }
+
+  async #run<Result>(entry: Entry, job: (turn: Turn) => Promise<Result> | Result): Promise<Result> {
+    const id = newInputId();
+    let commands = 0;
+    const change = (fields: Partial<Entry>) => {
+      Object.assign(entry, fields);
+      this.#advance();
+    };
+    try {
+      return await job({
+        nextId: () => `${id}.${commands++}`,
+        stepAside: () => entry.state === "active" && change({ state: "aside" }),
+        resume: () =>
+          new Promise((start) => (entry.state === "aside" ? change({ state: "resuming", start }) : start())),
+        get isAside() {
+          return entry.state === "aside";
+        },
+      });
+    } finally {
+      this.#entries = this.#entries.filter((other) => other !== entry);
+      this.#advance();
+    }
+  }
+
+  #unblocked(): Entry[] {
+    const blockedLanes = new Set(this.#entries.map(({ state, lane }) => state === "aside" && lane));
+    return this.#entries.filter(({ state, lane }) => state !== "aside" && !(lane && blockedLanes.has(lane)));
+  }
+
+  #advance(): void {
+    const next = this.#entries.some(({ state }) => state === "active") ? undefined : this.#unblocked()[0];
+    if (next) next.state = "active";
+    next?.start();
+    this.#revision.bump();
+  }
+}

@@ -1,0 +1,75 @@
+"""Input that is entered before the page has responded. tests/js/lesson-input.test.mjs checks the queue's laws."""
+
+from contextlib import contextmanager
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.learner import Learner
+
+pytestmark = pytest.mark.slow
+
+HOLD_MESSAGES = """() => {
+  const { socket } = labControl.lab;
+  const held = [];
+  socket.send = (text) => held.push(text);
+  return () => {
+    delete socket.send;
+    for (const text of held) socket.send(text);
+  };
+}"""
+
+
+@contextmanager
+def stalled(page):
+    """Hold back everything that the page sends to its lab."""
+    release = page.evaluate_handle(HOLD_MESSAGES)
+    yield
+    release.evaluate("release => release()")
+
+
+def test_two_presses_both_count_and_a_double_click_continues_once(visit):
+    learner = Learner(visit("ko"), "why-three-not-four")
+    expect(learner.page.locator("[data-power=cp-3]")).to_be_enabled()
+
+    with stalled(learner.page):
+        for node in ("cp-3", "cp-4"):
+            learner.page.locator(f"[data-power={node}]").press("Enter")
+
+    expect(learner.column).to_have_attribute("data-at", "limit/after")
+    learner.continue_button.dispatch_event("click", {"detail": 2})
+    learner.wait_for_server()
+    expect(learner.column).to_have_attribute("data-at", "limit/after")
+
+
+def test_the_first_drag_after_a_failed_test_moves_the_node(visit):
+    visitor = visit()
+    page = visitor.page
+    page.goto(f"{visitor.site.url}/lesson/why-three-not-four")
+    page.locator("main form button").last.click()
+    expect(page.locator("[data-chip=cp-1]")).to_be_visible()
+    page.get_by_role("button", name="Test my solution").click()
+    expect(page.locator("#column")).to_contain_text("Your last test")
+    expect(page.locator("[data-chip]")).to_have_count(0)
+
+    page.locator("#diagram [data-node=cp-1]").hover()
+    page.mouse.down()
+    page.locator("[data-place=c]").hover()
+    page.mouse.up()
+
+    expect(page.locator("[data-place=c] [data-chip=cp-1][aria-busy=false]")).to_be_visible()
+
+
+def test_the_picture_fades_until_an_earlier_moment_has_arrived(visit):
+    visitor = visit().open_lab()
+    page = visitor.page
+    visitor.enter_command("power-off worker-3")
+    visitor.advance(60)
+    page.locator("#present").click()
+    expect(page.locator("#terminal")).to_be_hidden()
+
+    with stalled(page):
+        page.keyboard.press("PageUp")
+        expect(page.locator("#picture")).to_have_css("opacity", "0.35")
+
+    expect(page.locator("#picture")).to_have_css("opacity", "1")
