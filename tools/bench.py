@@ -1,7 +1,8 @@
 """`make bench`: measures each performance budget and prints it next to the result.
 
-`--only NAME` runs one benchmark, `--json FILE` also saves the rows, and `--page` updates the rows that
-docs/figures.md lists. The results only describe this machine and this run.
+`--only NAME...` chooses benchmarks, `--json FILE` also saves the rows, and `--page` updates the rows that
+docs/figures.md lists. The results only describe this machine and this run. `--against REV` compares them
+with another revision's instead of the budgets, and `--rounds N` repeats that comparison.
 """
 
 import argparse
@@ -43,6 +44,8 @@ from tools import (
     bench_server,
     bench_visits,
 )
+from tools.bench_comparison import compare_benchmarks
+from tools.revisions import RevisionError, prepare_checkouts
 
 PAGE_ROW = re.compile(r"(?m)^\| ([^|]+) \| \d.*$")
 PAGE_SOURCE = re.compile(r"(one run|several runs, the latest) on .* with Python \d+(\.\d+)*")
@@ -414,21 +417,37 @@ def find_problems(rows: list[Row]) -> Iterator[str]:
             yield f"Over its ceiling of {ceiling:g} {each['unit']}: {name}"
 
 
+def parse_options() -> argparse.Namespace:
+    """Parse the command line, or exit with an error."""
+    parser = argparse.ArgumentParser(prog="python -m tools.bench", description=__doc__)
+    parser.add_argument("--only", nargs="+", choices=BENCHES, default=list(BENCHES), metavar="NAME")
+    parser.add_argument("--json", metavar="FILE")
+    parser.add_argument("--page", action="store_true")
+    parser.add_argument("--against", metavar="REV")
+    parser.add_argument("--rounds", type=int, default=1, metavar="N")
+    options = parser.parse_args()
+    if options.rounds < 1 or (options.rounds > 1 and options.against is None):
+        parser.error("--rounds needs --against, and a number of 1 or more")
+    if options.against is not None and (options.json or options.page):
+        parser.error("--against can't be combined with --json or --page")
+    return options
+
+
 def main() -> int:
     """Run the measurements and print a table. Return 1 for a failure or an unexplained miss."""
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--json", default="")
-    parser.add_argument("--only", default="")
-    parser.add_argument("--page", action="store_true")
-    wanted = parser.parse_args()
+    wanted = parse_options()
+    if wanted.against is not None:
+        try:
+            old, new = prepare_checkouts(wanted.against)
+        except RevisionError as error:
+            sys.exit(str(error))
+        return int(not compare_benchmarks(old, new, wanted.only, wanted.rounds))
     bootstrap.start_valkey()
     rows: list[Row] = []
-    ran = [name for name in BENCHES if wanted.only in ("", name)]
-    for name, measure in BENCHES.items():
-        if name in ran:
-            for each in run_benchmark(name, measure):
-                rows.append(each)
-                print(format_row(each), flush=True)
+    for name in wanted.only:
+        for each in run_benchmark(name, BENCHES[name]):
+            rows.append(each)
+            print(format_row(each), flush=True)
     peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
     print(f"peak memory {peak:.0f} MiB")
     if wanted.json:

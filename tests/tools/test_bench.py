@@ -87,3 +87,23 @@ def test_the_page_claims_one_run_only_if_every_row_comes_from_it() -> None:
     assert f"from several runs, the latest on {bench.machine()}." in mixed
     assert f"from one run on {bench.machine()}." in bench.update_page(rows, mixed)
     assert bench.update_page([bench.make_row("unlisted", 1.0, "s", None)], page) == page
+
+
+@pytest.mark.parametrize(
+    ("arguments", "error"),
+    [
+        ("--only replya", "invalid choice"),
+        ("--rounds 2", "needs --against"),
+        ("--against main --rounds 0", "1 or more"),
+        ("--against main --page", "can't be combined"),
+    ],
+)
+def test_bad_options_are_explained(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], arguments: str, error: str
+) -> None:
+    monkeypatch.setattr("sys.argv", ["bench", *arguments.split()])
+
+    with pytest.raises(SystemExit):
+        bench.parse_options()
+
+    assert error in capsys.readouterr().err
