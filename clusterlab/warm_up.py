@@ -10,7 +10,14 @@ from django.utils.translation import override
 
 from clusterlab.labs.translations import load_catalog
 
-FIRST_TEMPLATES = ("base.html", "landing.html", "workspace.html", "lab.html")
+FIRST_TEMPLATES = (
+    "account.html", "base.html", "challenge_link.html", "classroom/bar.html", "classroom/goal.html",
+    "code.html", "course.html", "courses/due_work.html", "courses/lost_link_offer.html",
+    "courses/signed_out.html", "drawings/*.svg", "home_cluster.html", "lab.html", "landing.html",
+    "navigation.html", "only.html", "practice/running.html", "stop.html", "suggestion.html",
+    "trying.html", "workspace.html",
+)  # fmt: skip
+"""The home page and a lab's page. Django compiles an included template only when a page first draws it."""
 
 
 def warm_up() -> None:
@@ -19,5 +26,7 @@ def warm_up() -> None:
         with override(language):
             reverse("words-script", args=[language])
         load_catalog(language)
-    for name in FIRST_TEMPLATES:
-        get_template(name)
+    folder = settings.BASE_DIR / "templates"
+    for pattern in FIRST_TEMPLATES:
+        for path in folder.glob(pattern):
+            get_template(str(path.relative_to(folder)))

@@ -10,9 +10,16 @@ from clusterlab.labs.caching import disable_caching
 from clusterlab.practice.actions import Refusal, require_unprotected
 from clusterlab.practice.exam_guard import CHAOS_TEST, TRACE
 from clusterlab.practice.models import AttemptTask
-from clusterlab.runtime.models import Link
+from clusterlab.runtime.models import ID_PATTERN, Link
 
 FREE_LAB_ROUTES = ("lab", "what-if")
+
+
+def _opens_task(secret: str) -> bool:
+    """Rule out most labs with one small query, because a whole class may be polling its chaos tests."""
+    if not ID_PATTERN.fullmatch(secret):
+        return False
+    return bool(AttemptTask.objects.filter(lab__links__secret=secret).exists())
 
 
 class HomeworkGuard:
@@ -30,7 +37,10 @@ class HomeworkGuard:
         route = request.resolver_match
         if route.url_name not in (*FREE_LAB_ROUTES, *CHAOS_TEST, TRACE):
             return None
-        link = Link.find(route.kwargs["lab_id"], request.GET.get("k", ""))
+        secret = request.GET.get("k", "")
+        if not _opens_task(secret):
+            return None
+        link = Link.find(route.kwargs["lab_id"], secret)
         try:
             for row in AttemptTask.objects.filter(lab=link.lab_id) if link else ():
                 # A survival challenge is graded by its chaos test.

@@ -317,12 +317,12 @@ class Step(Record):
     @property
     def is_only_review(self) -> bool:
         """Whether the step has nothing left once its review has been asked, before the lesson's opening."""
-        return self.phases() == ["recall"]
+        return self.recall is not None and self.phases() == ["recall"]
 
     @property
     def has_number(self) -> bool:
         """A review gets no number, and neither does a wait that passes without anything to read or decide."""
-        passes = self.phases() == ["run"] and self.run and not (self.run.stops or self.run.asks)
+        passes = self.run and not (self.run.stops or self.run.asks) and self.phases() == ["run"]
         return not (self.is_only_review or passes)
 
     def is_settled(self, phase: str) -> bool:
@@ -398,9 +398,14 @@ class Structure(Record):
         return ("layers",) if "layers" in shows else ()
 
 
+def count_steps(steps: list[Step]) -> int:
+    """Return the last step's number."""
+    return max(1, sum(step.has_number for step in steps))
+
+
 def step_numbers(steps: list[Step]) -> dict[str, int]:
     """Return the number that people see for each step. A step without its own shares the next one's."""
-    total = max(1, sum(step.has_number for step in steps))
+    total = count_steps(steps)
     numbers, number = {}, 1
     for step in steps:
         numbers[step.id] = min(number, total)

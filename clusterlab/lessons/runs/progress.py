@@ -10,7 +10,7 @@ from clusterlab import clock
 from clusterlab.content.lessons import registry, scenes
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
-from clusterlab.content.lessons.schema import FIRST, Step, editor_file
+from clusterlab.content.lessons.schema import FIRST, Step, count_steps, editor_file
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     challenge,
@@ -62,8 +62,12 @@ def story_step(run: Run, steps: list[Step]) -> Step | None:
 
 def step_count(run: Run | None, lesson: Lesson) -> tuple[int, int]:
     """Return the numbers in "step 3 of 8". The optional part only counts for a learner who is in it."""
+    if run is None:
+        # The home page asks this of every lesson, and numbering each step takes longer.
+        total = count_steps(lesson.structure.main_steps)
+        return total, total
     steps = lesson.structure.steps
-    here = story_step(run, steps) if run else None
+    here = story_step(run, steps)
     numbers = play_first.number_steps(
         run, lesson, [step for step in steps if not step.optional or (here and here.optional)]
     )

@@ -203,8 +203,10 @@ def lab(request: HttpRequest, lab_id: str) -> HttpResponse:
     owned = OwnedLab.by(request.GET.get("k", ""))
     if owned and owned.is_from_course and owned.person == visitors.get_person(request):
         api_keys.follow_holder(owned.person_id, owned.link)
-    found = home.find_lesson(owned.lesson) if owned else None
-    run = Run.objects.filter(person=owned.person_id, lesson=owned.lesson).first() if owned else None
+    if owned is None or not owned.lesson:
+        return labs.lab(request, lab_id)
+    found = home.find_lesson(owned.lesson)
+    run = Run.objects.filter(person=owned.person_id, lesson=owned.lesson).first()
     if found is None or run is None:
         return labs.lab(request, lab_id)
     shown = home.lesson_card(found, run, get_language())
