@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { TEMPLATE, openLesson } from "./lesson-page.mjs";
+import { CONTROLS, TEMPLATE, openLesson } from "./lesson-page.mjs";
 
 const INPUTS_PER_SEED = 100;
 const MOVED_ON = "The lesson moved on first";
@@ -142,4 +142,13 @@ test("a control that was pressed for an earlier step is refused by name", async 
   await settle();
 
   assert.deepEqual([server.effects, notices], [[], [`${MOVED_ON}, so this wasn’t applied: button · late`]]);
+});
+
+test("a slider waits for the lab's first report on its step", async (context) => {
+  const { wait, player } = await openLesson(context);
+  assert.equal(player.controls.isKnown(CONTROLS.slider), false);
+
+  await wait(3_000);
+
+  assert.equal(player.controls.isKnown(CONTROLS.slider), true);
 });

@@ -234,7 +234,7 @@ export class Player {
     const { drafts } = dock.files;
     if (state && givenUp) dock.files.discard(givenUp.name);
     const hasNewLab = state?.lab && state.lab.ws !== this.lab.address;
-    if (hasNewLab) this.#connect(action === "undo" || !(leavesChallenge || state.challenge));
+    if (hasNewLab) this.#connect(!(leavesChallenge || state.challenge), action === "undo");
     // The server keeps a copy of what was saved, but only this page has the drafts.
     const lost = Object.entries(drafts).filter(
       ([name, text]) => dock.files.edited(name) === undefined && text !== run.state.files[name],
@@ -383,7 +383,7 @@ export class Player {
   }
 
   /** A challenge has its own files, so edits are only kept within the steps, or across an Undo. */
-  #connect(keepsEdits = true): void {
+  #connect(keepsEdits = true, isUndo = false): void {
     const { state } = this.run;
     this.history?.save();
     this.watch = null;
@@ -405,7 +405,10 @@ export class Player {
       gone: reload,
     });
     previous?.leave(this.lab);
-    if (this.#labId && this.#labId !== state.lab.id) this.dock.file.moveEdits(this.#labId, state.lab.id, keepsEdits);
+    // The controls stay usable through an undo.
+    if (isUndo) this.lab.store.readings = previous.store.readings;
+    if (this.#labId && this.#labId !== state.lab.id)
+      this.dock.file.moveEdits(this.#labId, state.lab.id, keepsEdits || isUndo);
     this.#labId = state.lab.id;
     this.history = new LessonHistory(state, this.lab.store);
   }

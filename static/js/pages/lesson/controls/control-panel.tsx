@@ -114,6 +114,7 @@ function Switch({ controls, control, item, label }: Props): VNode {
       type="button"
       role="switch"
       class={styles.switch}
+      disabled={!controls.isKnown(control)}
       aria-checked={isOn}
       aria-busy={controls.requested(control, item) !== undefined}
       onClick={() => controls.choose(control, item, isOn ? "off" : "on")}
@@ -167,6 +168,7 @@ function Slider({ controls, control, item, label }: Props): VNode {
         style={{ "--stops": Math.min(options.length, STOPS_IN_A_ROW_MAX) }}
         max={options.length - 1}
         value={position}
+        disabled={!controls.isKnown(control)}
         aria-label={label}
         aria-valuetext={text}
         onInput={(event) => setDragged(options[event.currentTarget.valueAsNumber].value)}

@@ -99,6 +99,12 @@ export class Controls {
     return control.kind === "switch" ? (value === true ? "on" : "off") : String(value ?? "");
   }
 
+  /** Return whether the lab has reported on a control. Until then, an arrow key or a toggle has no value to start from. */
+  isKnown({ name }: Control): boolean {
+    const { lab, watch, run } = this.player;
+    return `${name}.value` in lab.store.readings || watch?.id === `${run.state.lesson}/${run.place}`;
+  }
+
   /** Return the option that the lab hasn't confirmed yet, if any. */
   requested(control: Control, item: string): string | undefined {
     return this.#latestRequest(control, item)?.value;

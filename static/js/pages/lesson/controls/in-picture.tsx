@@ -11,7 +11,7 @@ import { DragControl, followPointer } from "./drag-control.tsx";
 export function pictureControls(controls: Controls): Omit<LessonActions, "select"> {
   const usable = controls.areEnabled ? controls.all : [];
   const drag = usable.find(({ kind }) => kind === "drag");
-  const cable = usable.find(isCable);
+  const cable = usable.find((control) => isCable(control) && controls.isKnown(control));
   return {
     powerButton: (name) => powerButton(controls, name),
     dragControl: () => drag && <DragControl controls={controls} control={drag} />,
