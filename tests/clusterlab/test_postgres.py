@@ -195,6 +195,7 @@ def test_a_database_is_backed_up_and_restored_as_the_documentation_says(
     labs = run("psql -U clusterlab clusterlab -At -c 'SELECT id FROM runtime_lab'")
     tables = run("psql -U clusterlab clusterlab -At -c '\\dt'")
     assert labs.split() == ["before"]
+    assert "of_a_later_release" in run("pg_restore --list ../clusterlab-later.dump")
     assert "runtime_lab" in tables and "of_a_later_release" not in tables
 
 
