@@ -1,5 +1,6 @@
 // The console's dialogs, by name.
 
+import { useSignal } from "@preact/signals";
 import type { FunctionComponent, VNode } from "preact";
 import { cueTitle } from "../../classroom/model/next-step.ts";
 import { NOTHING_SHOWN } from "../../classroom/model/screen.ts";
@@ -28,15 +29,15 @@ export function Unreachable({ command }: { command: string }): VNode {
 
 function HandOutDialog({ desk }: DeskProps): VNode {
   const { room } = desk;
+  const isTooEarly = useSignal(false);
 
   async function start(form: FormData): Promise<boolean> {
-    // The field is missing while the goal's options load.
-    if (form.has("goal"))
-      desk.lastHandOut = { task: String(form.get("task")), goal: JSON.parse(String(form.get("goal"))) };
-    const hasStarted =
-      form.get("work") === "continue"
-        ? await room.act("mode", { mode: "own" })
-        : form.has("goal") && (await room.act("copy", desk.lastHandOut));
+    const isCopy = form.get("work") !== "continue";
+    // The field is missing while the goal's options load. Starting later would hand out a goal that nobody has seen.
+    isTooEarly.value = isCopy && !form.has("goal");
+    if (isTooEarly.value) return false;
+    if (isCopy) desk.lastHandOut = { task: String(form.get("task")), goal: JSON.parse(String(form.get("goal"))) };
+    const hasStarted = await (isCopy ? room.act("copy", desk.lastHandOut) : room.act("mode", { mode: "own" }));
     if (hasStarted) {
       desk.shared!.report(NOTHING_SHOWN);
       if (room.state.poster) room.act("poster", { on: false });
@@ -53,6 +54,7 @@ function HandOutDialog({ desk }: DeskProps): VNode {
         isPast={Boolean(desk.lab?.store.isPast)}
         previous={desk.lastHandOut}
       />
+{isTooEarly.value && <p class="refusal" role="alert">{t("Nothing was handed out, because the goal hadn’t loaded. Check the goal, then press Start again.")}</p>}
     </Dialog>
   );
 }
