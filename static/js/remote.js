@@ -3,4 +3,4 @@
 export const FORWARD = new Set(["PageDown", "ArrowRight", "ArrowDown", " ", "Enter"]);
 export const BACK = new Set(["PageUp", "ArrowLeft", "ArrowUp"]);
 /** Its button for a dark screen. */
-export const BLANK = new Set(["b", "B", "."]);
+export const BLANK = new Set(["b", "."]);

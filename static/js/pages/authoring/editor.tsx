@@ -3,6 +3,7 @@
 import { effect, signal } from "@preact/signals";
 import { type VNode, render } from "preact";
 import { loadChunk } from "../../core/chunks.ts";
+import { keyName } from "../../core/keys.ts";
 import { pageData } from "../../core/lab.ts";
 import { send } from "../../core/requests.ts";
 import { Button } from "../../ui/button.tsx";
@@ -129,7 +130,7 @@ closeMenusOnLeave();
 byId("save").addEventListener("click", saveAndCheck);
 addEventListener("beforeunload", (event) => saved.value === serialize() || event.preventDefault());
 addEventListener("keydown", (event) => {
-  if (event.key !== "s" || !(event.ctrlKey || event.metaKey)) return;
+  if (keyName(event) !== "s" || !(event.ctrlKey || event.metaKey)) return;
   event.preventDefault();
   saveAndCheck();
 });

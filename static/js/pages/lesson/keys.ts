@@ -1,5 +1,6 @@
 // Keyboard shortcuts of the lesson page.
 
+import { keyName } from "../../core/keys.ts";
 import type { Player } from "./player.ts";
 
 type Handler = (event: KeyboardEvent, target: HTMLElement, player: Player) => void;
@@ -29,14 +30,14 @@ const typeInTerminal: Handler = (event, target, { isDoing, dock, run }) => {
     dock.prompt.submit();
     // A draft may need another try.
     if (run.phase.draft) dock.focusTerminal();
-  } else if (event.key.length === 1 || event.key === "ArrowLeft" || event.key === "ArrowUp") {
+  } else if (keyName(event).length === 1 || event.key === "ArrowLeft" || event.key === "ArrowUp") {
     dock.focusTerminal();
   }
 };
 
 /** A gap in the editor looks selected, so typing replaces it. */
 const typeInGap: Handler = (event, target, { isDoing, dock }) => {
-  if (isDoing && dock.shown === "editor" && target.matches(RESTING) && /^(\S|Backspace|Delete)$/.test(event.key))
+  if (isDoing && dock.shown === "editor" && target.matches(RESTING) && /^(\S|Backspace|Delete)$/.test(keyName(event)))
     dock.editor.view?.focusGap();
 };
 
@@ -48,7 +49,7 @@ const chooseByKey: Handler = (event, target, player) => {
   if (event.key === "Enter" && target.matches("input:checked"))
     document.querySelector<HTMLElement>("#column button.main:not(.off)")?.click();
   const input = document.querySelector<HTMLInputElement>(
-    `#column input[value="${CSS.escape(event.key.toLowerCase())}"]`,
+    `#column input[value="${CSS.escape(keyName(event))}"]`,
   );
   if (!input) return;
   event.preventDefault();

@@ -2,6 +2,7 @@
 
 import { effect, untracked } from "@preact/signals";
 import { type VNode, createPortal, render } from "preact";
+import { keyName } from "../../core/keys.ts";
 import { describePlace } from "../../core/queue-place.ts";
 import { closeMenusOnLeave } from "../../ui/menu.ts";
 import { many, number, t } from "../../words.js";
@@ -154,7 +155,7 @@ for (const link of document.querySelectorAll<HTMLElement>(".menu a")) {
   });
 }
 document.addEventListener("keydown", (event) => {
-  if (event.code !== "KeyS" || !(event.ctrlKey || event.metaKey) || event.altKey) return;
+  if (keyName(event) !== "s" || !(event.ctrlKey || event.metaKey) || event.altKey) return;
   event.preventDefault();
   file.save();
 });

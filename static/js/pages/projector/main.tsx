@@ -8,6 +8,7 @@ import { Room } from "../../classroom/room.ts";
 import type { ClassData } from "../../classroom/types.ts";
 import { Viewer } from "../../classroom/viewer.ts";
 import { isWithin } from "../../core/clock.ts";
+import { keyName } from "../../core/keys.ts";
 import { pageData } from "../../core/lab.ts";
 import { startTooltips } from "../../ui/tooltip.ts";
 import { BACK, BLANK, FORWARD } from "../../remote.js";
@@ -59,12 +60,12 @@ function ThemeButton(): VNode | null {
 }
 
 document.addEventListener("keydown", (event) => {
-  const { key } = event;
+  const key = keyName(event);
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   if (isBlank.value || BLANK.has(key)) isBlank.value = !isBlank.value;
   else if (BACK.has(key)) room.goTo(room.state.cue.n - 1);
   else if (FORWARD.has(key)) room.next();
-  else if (key.toLowerCase() === "t") toggleTheme();
+  else if (key === "t") toggleTheme();
   else return;
   event.preventDefault();
 });

@@ -7,6 +7,7 @@ import { type Answer, answersOf } from "../../classroom/model/questions.ts";
 import { CueText, QuestionNote, VoteCount } from "../../classroom/parts/text.tsx";
 import type { Room } from "../../classroom/room.ts";
 import type { Question } from "../../classroom/types.ts";
+import { keyName } from "../../core/keys.ts";
 import { lasting, number, t } from "../../words.js";
 import { pressed, sentence } from "../../workspace/text/prose.tsx";
 import { UNKNOWN } from "../../workspace/text/sentences.ts";
@@ -113,7 +114,7 @@ function chooseByLetter(event: KeyboardEvent): void {
   )
     return;
   const input = [...document.querySelectorAll<HTMLInputElement>("[name=answer]:enabled")].find(
-    ({ value }) => value === event.key.toLowerCase(),
+    ({ value }) => value === keyName(event),
   );
   if (!input) return;
   event.preventDefault();

@@ -3,6 +3,7 @@
 import { createRef, render } from "preact";
 import { loadChunk } from "../../core/chunks.ts";
 import { flush } from "../../core/draw.ts";
+import { keyName } from "../../core/keys.ts";
 import { tracked } from "../../core/signals.ts";
 import { whenSeen } from "../../seen.js";
 import { addIngressRule, findField, fold, unfold } from "../../state/yaml-lines.js";
@@ -348,8 +349,7 @@ export class Editor {
   }
 
   #saveOnCtrlS(event: KeyboardEvent): void {
-    // With a Korean layout, the key isn't a Latin letter.
-    const isS = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === "s" : event.code === "KeyS";
+    const isS = keyName(event) === "s";
     if (!isS || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || !this.place.offsetParent) return;
     event.preventDefault();
     if (this.name && this.isFile) this.send();

@@ -1,6 +1,7 @@
 // Present's keyboard shortcuts, including the keys of a presentation remote.
 
 import { useLayoutEffect } from "preact/hooks";
+import { keyName } from "../../core/keys.ts";
 import { toggleFullScreen } from "../../core/screen.ts";
 import { BACK, FORWARD } from "../../remote.js";
 import { deleteSelectedPod } from "./pod-menu.tsx";
@@ -17,12 +18,6 @@ export interface Controls {
 type Action = (() => void) | undefined;
 
 const FIELDS = "input, textarea, select, dialog, #editor";
-
-/** A Korean layout produces other characters, so go by the key's position. */
-function nameOf({ key, code }: KeyboardEvent): string {
-  if ((key > "~" || key === "Process") && code.startsWith("Key")) return code.slice(3).toLowerCase();
-  return key.length === 1 ? key.toLowerCase() : key;
-}
 
 /** Close one thing, starting with the innermost. */
 function closeOne({ presentation, onExit }: Controls, target: HTMLElement): void {
@@ -102,7 +97,7 @@ export function useKeys(controls: Controls): void {
   function onKeyDown(event: KeyboardEvent): void {
     // An open menu has already taken Escape.
     if (event.ctrlKey || event.metaKey || event.altKey || event.cancelBubble) return;
-    const action = actionOf(controls, nameOf(event), event.target as HTMLElement);
+    const action = actionOf(controls, keyName(event), event.target as HTMLElement);
     if (!action) return;
     event.preventDefault();
     event.stopPropagation();

@@ -1,5 +1,7 @@
 // Readline's shortcuts. Every other key is left to the browser's text field.
 
+import { keyName } from "../../core/keys.ts";
+
 export interface Key {
   name?: string;
   text?: string;
@@ -53,7 +55,5 @@ export function shortcutOf(
   // Windows reports AltGr as Ctrl+Alt.
   if (metaKey || shiftKey || (ctrlKey && altKey)) return undefined;
   if (!ctrlKey && !altKey) return (isSearching ? IN_SEARCH : PLAIN)[key];
-  // A Korean layout and a Mac's Option key produce other characters, so go by the key's position.
-  const latin = key > "~" ? code.replace("Key", "").replace("Period", ".") : key;
-  return (ctrlKey ? WITH_CONTROL : WITH_ALT)[latin.length === 1 ? latin.toLowerCase() : latin];
+  return (ctrlKey ? WITH_CONTROL : WITH_ALT)[keyName({ key, code })];
 }

@@ -1,6 +1,7 @@
 // What the terminal shows: its output, the state of a running command, and the command line. It knows nothing about the lab.
 
 import { createRef, render } from "preact";
+import { keyName } from "../../core/keys.ts";
 import { t } from "../../words.js";
 import { CommandLine } from "./command-line.tsx";
 import { KeyRow, keepFocus } from "./key-row.tsx";
@@ -137,12 +138,13 @@ export class Screen {
   }
 
   #onKeyDown(event: KeyboardEvent): void {
+    const key = keyName(event);
     // Terminals copy with this shortcut, but a browser would open its developer tools.
-    if (event.ctrlKey && event.shiftKey && event.code === "KeyC") {
+    if (event.ctrlKey && event.shiftKey && key === "c") {
       event.preventDefault();
       document.execCommand("copy");
     }
-    const { key, target, ctrlKey, metaKey } = event;
+    const { target, ctrlKey, metaKey } = event;
     if (key === "PageUp" || key === "PageDown") {
       event.preventDefault();
       this.output.log.scrollBy(0, this.output.log.clientHeight * (key === "PageUp" ? -0.9 : 0.9));

@@ -1,0 +1,42 @@
+"""Keys and clicks in a class that must not go unnoticed."""
+
+from playwright.sync_api import Page, Route, expect
+
+from tests.browser.test_classroom import Classroom
+from tests.browser.visitor import Visit
+from tests.support.server.running import Site
+
+
+def press(page: Page, key: str, code: str) -> None:
+    page.locator("body").dispatch_event("keydown", {"key": key, "code": code})
+
+
+def test_shortcut_letters_work_in_korean_input_mode(visit: Visit, site: Site) -> None:
+    room = Classroom(visit, site, sheet="# lesson: a-node-dies\ncue\nask plug\n")
+    projector, student = room.project("ko"), room.join("Minji", "ko").page
+    room.next("Start class")
+    answer = student.locator("input[value=b]")
+    expect(answer).to_be_enabled()
+    press(student, "ㅠ", "KeyB")
+    expect(answer).to_be_checked()
+
+    expect(projector.locator("[data-vote-count]")).to_be_visible()
+    press(projector, "ㅅ", "KeyT")
+    expect(projector.locator("html")).to_have_attribute("data-theme", "dark")
+
+
+def test_a_hand_out_is_refused_visibly_until_its_goal_has_loaded(visit: Visit, site: Site) -> None:
+    room = Classroom(visit, site, start='[value="demo:default"]')
+    page, held = room.page, list[Route]()
+    page.route("**/goals", lambda route: held.append(route))
+    room.press("Hand out")
+    page.get_by_role("combobox", name="Goal").select_option("ready")
+    room.instructor.wait_until(lambda: bool(held), lambda: "the page never asked for the goals")
+
+    room.press("Start")
+    expect(page.locator("#dialog").get_by_role("alert")).to_contain_text("Nothing was handed out")
+
+    held[0].continue_()
+    page.get_by_role("combobox", name="App").select_option("pay")
+    room.press("Start")
+    expect(page.get_by_role("button", name="Bring everyone back").first).to_be_visible()
