@@ -329,6 +329,7 @@ class LabManager:
         if not hosted.is_stale:
             persistence.write_checkpoint(self.storage, hosted)
         persistence.save_pace(self.storage, hosted)
+        persistence.save_lines(self.storage, hosted)
         # Last: a lab that could not be given up is still hosted, and is given up later.
         self.storage.do(partial(ownership.release_lab, hosted.id, self.name, hosted.epoch))
         self.labs.pop(hosted.id, None)
@@ -372,6 +373,8 @@ class LabManager:
                     partial(ownership.release_lab, lab, self.name, epoch), limits.LEAVING_S
                 )
             mailbox.wake("")
+            for hosted in self.labs.values():
+                persistence.save_lines(self.storage, hosted)
         except OUTAGE_ERRORS as problem:
             log.warning("Could not save %s labs during shutdown: %s", len(leaving), problem)
         self.labs.clear()

@@ -14,8 +14,7 @@ def save_if_due(storage: Storage, hosted: HostedLab) -> None:
     """Save whichever parts of a lab's state are due."""
     if hosted.pace_changed:
         save_pace(storage, hosted)
-    if lines := hosted.reads.take():
-        storage.do(partial(read_lines.save, hosted.id, lines))
+    save_lines(storage, hosted)
     now_s = clock.monotonic()
     if hosted.is_checkpoint_due():
         write_checkpoint(storage, hosted)
@@ -36,6 +35,13 @@ def write_checkpoint(storage: Storage, hosted: HostedLab) -> None:
     patience = limits.PATIENCE_S + len(content) / limits.STORED_BYTES_PER_S
     storage.do(partial(archive.save_checkpoint, *what), patience)
     hosted.checkpointed(clock.process_time() - begun)
+
+
+def save_lines(storage: Storage, hosted: HostedLab) -> None:
+    """Save a lab's read-only lines, and keep them for a retry if that fails."""
+    if lines := hosted.reads.unsaved:
+        storage.do(partial(read_lines.save, hosted.id, list(lines)))
+        lines.clear()
 
 
 def save_pace(storage: Storage, hosted: HostedLab) -> None:

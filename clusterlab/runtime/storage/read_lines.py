@@ -1,5 +1,6 @@
 """Read-only terminal lines. They aren't in a lab's journal, so they're stored separately for its replays."""
 
+import secrets
 from typing import Any
 
 import msgspec
@@ -16,6 +17,8 @@ class ReadLine(msgspec.Struct):
     seq: int
     at: Instant
     query: dict[str, Any]
+    id: str = ""
+    """Tells a line that was typed twice from a write that was retried."""
 
 
 def is_read_only(answer: dict[str, Any]) -> bool:
@@ -34,23 +37,21 @@ class ReadLog:
         if query.get("is_lookup") or len(self.unsaved) >= limits.READ_LINES_MAX:
             return
         fields = {key: query[key] for key in ("line", "server", "inside", "status") if key in query}
-        content = msgspec.json.encode(ReadLine(seq, at, fields))
+        content = msgspec.json.encode(ReadLine(seq, at, fields, secrets.token_hex(4)))
         if len(content) <= limits.READ_LINE_BYTES_MAX:
             self.unsaved.append((actor, content))
-
-    def take(self) -> list[tuple[str, bytes]]:
-        """Return the new lines with their actors, and forget them."""
-        lines, self.unsaved = self.unsaved, []
-        return lines
 
 
 def save(lab: str, lines: list[tuple[str, bytes]]) -> None:
     """Store the lines of those who control a lab. What a viewer types stays private."""
     links = Link.objects.filter(lab=lab, role__in=(Link.OWNER, Link.OPERATOR))
     actors = {CLASS_ACTOR, *(each.actor for each in links)}
-    rows = [StoredLine(lab_id=lab, content=line) for actor, line in lines if actor in actors]
-    if links and rows and StoredLine.objects.filter(lab=lab).count() < limits.READ_LINES_MAX:
-        StoredLine.objects.bulk_create(rows)
+    stored = StoredLine.objects.filter(lab=lab)
+    # A write that timed out may have succeeded since.
+    known = {bytes(each.content) for each in stored.order_by("-id")[: len(lines)]}
+    new = [line for actor, line in lines if actor in actors and line not in known]
+    if links and new and stored.count() < limits.READ_LINES_MAX:
+        StoredLine.objects.bulk_create(StoredLine(lab_id=lab, content=each) for each in new)
 
 
 def load(lab: str) -> list[ReadLine]:
