@@ -95,7 +95,9 @@ def is_protected(link: Link, **_: object) -> bool:
 
 def create_lab(snapshot: Snapshot, at: int) -> Lab:
     """Create a lab that continues from a checkpoint in real time."""
-    lab = forks.create_from_checkpoint(*snapshot, at, pace={"mode": "manual", "speed": 1.0})
+    lab = forks.create_from_checkpoint(
+        *snapshot, at, pace={"mode": "manual", "speed": 1.0}, is_from_task=True
+    )
     lifecycle.request_host(lab)
     return lab
 

@@ -49,13 +49,15 @@ def is_free_lab(lab: Lab) -> bool:
         # A lab that a lesson or a class has left behind has no links, but keeps its pins.
         Pin.objects.filter(lab__in=labs),
     )
-    return not any(each.exists() for each in uses)
+    return not any(each.is_from_task for each in labs) and not any(e.exists() for e in uses)
 
 
 def is_free_class(room: Classroom) -> bool:
     """Return False if a class began in a copy of work that may be graded."""
     first = Lab.objects.filter(id__in=_list_lab_ids(room)).order_by("created_at").first()
-    return first is None or first.parent is None or is_free_lab(first.parent)
+    if first is None:
+        return True
+    return not first.is_from_task and (first.parent is None or is_free_lab(first.parent))
 
 
 def _list_lab_ids(room: Classroom) -> set[str]:
@@ -123,7 +125,7 @@ def _order(step: Step) -> tuple[int, bool, Instant]:
 
 def _load_journal(lab: Lab) -> list[JournalEntry]:
     if lab.head > limits.REPLAY_COMMANDS_MAX:
-        raise TooLong
+        raise TooLong("commands")
     return list(lab.journal.defer("command"))
 
 

@@ -55,6 +55,8 @@ class Lab(models.Model):
     """The lab that this one went off from (forks.py)."""
     begins_at = models.BigIntegerField(default=0, db_default=0)
     """The instant of that; what came before is the parent's."""
+    is_from_task = models.BooleanField(default=False, db_default=False)
+    """Whether it holds work on a task. Forks inherit this, because they can outlive their parent."""
     created_at = models.DateTimeField(auto_now_add=True)
     visited_on = models.DateField(default=timezone.localdate, db_index=True)
     """The day of the last visit; labs without visits are deleted."""

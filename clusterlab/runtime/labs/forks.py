@@ -126,6 +126,7 @@ def _branch(pin: Pin) -> Lab:
         "pace": pacer.fork_pace(pin.lab.pace),
         "watch": {"marks": pin.marks},
         "parent": pin.lab,
+        "is_from_task": pin.lab.is_from_task,
     }
     return create_from_checkpoint(*_snapshot(pin), pin.at, **fields)
 
@@ -178,7 +179,7 @@ def _reported_time(lab: str) -> int:
 def copy_history(lab: Lab, source: archive.RestoreSource, until: int) -> Link:
     """Create a paused lab from a part of a lab's history, and return the owner's link. Its host replays it."""
     checkpoint, entries = source
-    shared = ("seed", "scenario", "content", "born_at", "engine", "state")
+    shared = ("seed", "scenario", "content", "born_at", "engine", "state", "is_from_task")
     with transaction.atomic():
         made = Lab.objects.create(
             **{name: getattr(lab, name) for name in shared},
