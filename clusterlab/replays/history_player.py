@@ -4,22 +4,28 @@ import re
 from collections.abc import Iterator
 
 from clusterlab.classroom.live.journal_lines import command_lines, typed_line
-from clusterlab.replays.history import History, Segment
+from clusterlab.replays.history import History, Segment, Step
+from clusterlab.replays.secret_values import find_entries
 from clusterlab.runtime.labs.forks import ONE_ACTION
 from clusterlab.runtime.messaging.status_reports import ROUTINE_PATH
-from clusterlab.runtime.mirror.secret_masking import API_KEY, mask_command, mask_manifest
+from clusterlab.runtime.mirror.secret_masking import API_KEY, mask_command
 from clusterlab.runtime.models import JournalEntry
 from clusterlab.runtime.storage import archive
 from clusterlab.runtime.storage.lab_cache import new_lab
 from clusterlab.runtime.storage.read_lines import ReadLine, is_read_only
 from simulation.kernel.reasons import Refused
+from simulation.kernel.records import Json
 from simulation.kernel.units import Instant
 from simulation.lab import commands, queries
 from simulation.lab.commands.api import ApiCall
+from simulation.lab.commands.files import SaveFile
 from simulation.lab.commands.terminal import Kubectl
 from simulation.lab.lab import Lab, RefusedCommand
+from simulation.lab.setup.initial_world import OPENS_AT
 from simulation.projection.story import BURST_GAP
-from simulation.replay.recorder import ReplayRecorder, secret_values
+from simulation.replay import limits
+from simulation.replay.recorder import ReplayRecorder, check_length
+from simulation.replay.secret_log import SecretLog
 from simulation.scenarios.runner import Snapshot
 from simulation.scenarios.story_format import format_reason
 
@@ -41,23 +47,39 @@ class HistoryPlayer:
 
     def play(self) -> None:
         """Record every segment."""
+        self._check_length()
         for segment in self._history.segments:
             self._play_segment(segment)
-        if found := self._recorder.secrets | secret_values(self._recorder.lab):
-            fresh = new_lab(self._recorder.lab.genesis).universe
-            self.has_secrets |= not found <= secret_values(fresh)
+        recorder, fresh = self._recorder, SecretLog()
+        if found := find_entries(recorder.secrets, recorder.meter):
+            fresh.follow(new_lab(recorder.lab.genesis).universe.world)
+            self.has_secrets |= not found <= find_entries(fresh, recorder.meter)
+
+    def _check_length(self) -> None:
+        """Refuse a history that is clearly too long, without playing it."""
+        segments, chapters, duration = self._history.segments, 1, 0
+        counts_actions = sum(len(each.steps) for each in segments) >= limits.REPLAY_CHAPTERS_MAX
+        seen: set[tuple[str, Instant]] = set()
+        for segment in segments:
+            start = segment.checkpoint.at if segment.checkpoint else OPENS_AT
+            repeated = _list_repeated(segment, seen)
+            seen.update(_key(each) for each in segment.steps if isinstance(each, JournalEntry))
+            duration += segment.until - (repeated[-1].at if repeated else start)
+            check_length(chapters, duration)
+            if counts_actions:
+                for _ in _find_actions(_open(segment), segment.steps[len(repeated) :]):
+                    chapters += 1
+                    check_length(chapters, duration)
 
     def _play_segment(self, segment: Segment) -> None:
-        lab, steps = _open(segment), list(segment.steps)
+        lab, repeated = _open(segment), _list_repeated(segment, self._played)
         for text in lab.world.outside.files.values():
             self._inspect(text)
-        # A class that returns to a bookmark gets a lab that repeats some commands.
-        while steps and isinstance(first := steps[0], JournalEntry) and _key(first) in self._played:
-            lab.advance(first.at)
-            archive.resubmit(lab, first)
-            del steps[0]
+        for entry in repeated:
+            lab.advance(entry.at)
+            archive.resubmit(lab, entry)
         lab, self._latest_action = self._recorder.open(Snapshot.temporary(lab)), ("", 0)
-        for step in steps:
+        for step in segment.steps[len(repeated) :]:
             lab.advance(max(lab.now, step.at))
             if isinstance(step, ReadLine):
                 self._read(step)
@@ -67,11 +89,7 @@ class HistoryPlayer:
 
     def _read(self, read: ReadLine) -> None:
         recorder, line = self._recorder, str(read.query["line"]).strip()
-        try:
-            answer = queries.answer(recorder.lab, read.query | {"ask": "line"})
-        except Refused:
-            return
-        if line and is_read_only(answer) and not TYPO.search(answer["stderr"]):
+        if answer := _answer(recorder.lab, read):
             chapter, self._latest_action = recorder.begin(line), ("", 0)
             if output := answer.get("before", "") + answer["stdout"] + answer["stderr"]:
                 recorder.print(chapter, output)
@@ -80,13 +98,13 @@ class HistoryPlayer:
         recorder, command = self._recorder, commands.parse(entry.command)
         self._played.add(_key(entry))
         for text in _walk_texts(entry.command):
-            self._inspect(text)
+            self._find_keys(text)
+        if isinstance(command, ApiCall) and "/secrets" in command.request.path:
+            recorder.secrets.patches.add(command.request.body)
         line, action = _describe(entry)
+        self._inspect(command.text or "" if isinstance(command, SaveFile) else line)
         if line:
-            self._inspect(line)
-            latest, at = self._latest_action
-            gap = BURST_GAP if isinstance(command, ApiCall) else ONE_ACTION
-            recorder.begin(line, joins=action == latest and entry.at - at < gap)
+            recorder.begin(line, joins=_joins(entry, action, self._latest_action))
             self._latest_action = action, entry.at
         outcome = recorder.lab.submit(command, entry.command_id, entry.actor)
         if line and isinstance(outcome, RefusedCommand):
@@ -97,9 +115,54 @@ class HistoryPlayer:
         del entry.command
 
     def _inspect(self, text: str) -> None:
+        """Look for keys and password flags in a whole line or file."""
+        self._find_keys(text)
+        # Without a newline, `color: blue` would pass for a line of a Secret's here-document.
+        self.has_secrets |= mask_command(f"{text}\n") != f"{text}\n"
+
+    def _find_keys(self, text: str) -> None:
         self._recorder.meter.spend(len(text))
         self.has_keys |= bool(API_KEY.search(text)) or any(e in text for e in self._history.keys)
-        self.has_secrets |= mask_manifest(text) != text or mask_command(text) != text
+
+
+def _list_repeated(segment: Segment, played: set[tuple[str, Instant]]) -> list[JournalEntry]:
+    """Return the commands that a lab repeats because its class returned to a bookmark."""
+    repeated = []
+    for step in segment.steps:
+        if isinstance(step, ReadLine) or _key(step) not in played:
+            break
+        repeated.append(step)
+    return repeated
+
+
+def _find_actions(lab: Lab, steps: list[Step]) -> Iterator[Step]:
+    """Yield the steps that start a chapter. The lab is only asked which lines are typos."""
+    latest = "", 0
+    for step in steps:
+        if isinstance(step, JournalEntry):
+            line, action = _describe(step)
+            if line and not _joins(step, action, latest):
+                yield step
+            latest = (action, step.at) if line else latest
+            del step.command
+        elif _answer(lab, step):
+            latest = "", 0
+            yield step
+
+
+def _answer(lab: Lab, read: ReadLine) -> Json | None:
+    """Run a line, and return its answer if it gets a chapter."""
+    try:
+        answer: Json = queries.answer(lab, read.query | {"ask": "line"})
+    except Refused:
+        return None
+    is_shown = is_read_only(answer) and not TYPO.search(answer["stderr"])
+    return answer if is_shown and str(read.query["line"]).strip() else None
+
+
+def _joins(entry: JournalEntry, action: str, latest: tuple[str, Instant]) -> bool:
+    gap = BURST_GAP if entry.command["do"] == "api" else ONE_ACTION
+    return bool(action == latest[0] and entry.at - latest[1] < gap)
 
 
 def _key(entry: JournalEntry) -> tuple[str, Instant]:

@@ -37,8 +37,8 @@ def record(id: str, lab_id: str) -> None:
         with recorder.meter.running():
             player.play()
         content = packer.finish(recorder, history.keys, history.is_partial)
-    except (TooLong, TooMuchWork):
-        waiting.update(status=StoredReplay.TOO_LONG)
+    except (TooLong, TooMuchWork) as problem:
+        waiting.update(status=StoredReplay.TOO_LONG, reached_limit=packer.name_limit(problem))
         return
     checkpoints = [] if player.has_keys else _build_checkpoints(id, recorder)
     with transaction.atomic():

@@ -36,6 +36,8 @@ class StoredReplay(models.Model):
     title: Any = models.JSONField()
     """By language."""
     status = models.CharField(max_length=12, default=RECORDING)
+    reached_limit = models.CharField(max_length=12, default="", db_default="")
+    """Why it's too long."""
     content = models.BinaryField(default=b"")
     """A packer.Content, as MessagePack."""
     source = models.CharField(max_length=64, default="")

@@ -157,7 +157,7 @@ def _update(replay: StoredReplay, **fields: object) -> None:
 
 def _describe_problem(replay: StoredReplay, is_queued: bool) -> str:
     if replay.status == StoredReplay.TOO_LONG:
-        return packer.describe_limits()
+        return packer.describe_limit(replay.reached_limit)
     if replay.status == StoredReplay.NO_HISTORY:
         return gettext(
             "This lab’s history was deleted or is from an earlier release, so it can’t be replayed."

@@ -15,10 +15,12 @@ from django.utils.translation import gettext
 
 from clusterlab.content.sheets.cues import localize
 from clusterlab.labs.translations import build_catalog
+from clusterlab.replays.limits import REPLAY_COMMANDS_MAX
 from clusterlab.replays.masking import Masker
+from clusterlab.replays.secret_values import find_entries
 from simulation.replay import limits
 from simulation.replay.format import Replay
-from simulation.replay.recorder import ReplayRecorder
+from simulation.replay.recorder import ReplayRecorder, TooLong
 
 BUILT = settings.BASE_DIR / "static" / "vendor"
 FONT_FACE = re.compile(r'@font-face{font-family:([^;]+);[^}]*?url\("(.+?)"\)[^}]*?range:([^}]+)}')
@@ -55,7 +57,9 @@ def finish(
 ) -> Content:
     """End a recording, mask its Secrets and some lab keys, and compress it."""
     recorder.end_chapter()
-    masker, chapters = Masker(recorder.secrets, keys, recorder.meter), recorder.chapters
+    chapters, meter = recorder.chapters, recorder.meter
+    lines = (line for each in chapters for _, line in each.commands)
+    masker = Masker(find_entries(recorder.secrets, meter, lines), keys, chapters, meter)
     for chapter in chapters:
         masker.mask_chapter(chapter)
     shared = set(msgspec.json.encode([(e.frames, e.commands, e.output) for e in chapters]).decode())
@@ -68,16 +72,31 @@ def finish(
     return Content(gzip.compress(data, mtime=0), characters)
 
 
-def describe_limits() -> str:
-    """Return the message for a recording that reached a limit."""
-    return gettext(
-        "This is too much for one replay. The limits are {chapters} actions, {hours} hours of lab time, {size} MB, and about {minutes} minutes of computing. Record a shorter demo, or use a smaller cluster."
-    ).format(
-        chapters=limits.REPLAY_CHAPTERS_MAX,
-        hours=limits.REPLAY_HOURS_MAX,
-        size=limits.REPLAY_BYTES_MAX // 10**6,
-        minutes=limits.REPLAY_WORK_MAX // 60_000_000,
-    )
+def name_limit(problem: Exception) -> str:
+    """Return the name of the limit behind TooLong or TooMuchWork."""
+    return str(problem) if isinstance(problem, TooLong) else "work"
+
+
+def describe_limit(name: str) -> str:
+    """Return the message for a recording that reached a limit. Older recordings don't name theirs."""
+    details = {
+        "actions": gettext("It reaches the limit of {n} actions. Record a shorter demo.").format(
+            n=limits.REPLAY_CHAPTERS_MAX
+        ),
+        "commands": gettext(
+            "It reaches the limit of {n} commands, including autosaves and API requests. Record a shorter demo."
+        ).format(n=REPLAY_COMMANDS_MAX),
+        "hours": gettext(
+            "It reaches the limit of {n} hours of lab time. Record a shorter demo."
+        ).format(n=limits.REPLAY_HOURS_MAX),
+        "bytes": gettext(
+            "It reaches the limit of {n} MB. Record a shorter demo, or use a smaller cluster."
+        ).format(n=limits.REPLAY_BYTES_MAX // 10**6),
+        "work": gettext(
+            "It reaches the limit of about {n} minutes of computing. Record a shorter demo, or use a smaller cluster."
+        ).format(n=limits.REPLAY_WORK_MAX // 60_000_000),
+    }
+    return " ".join([gettext("This is too much for one replay."), details.get(name, "")]).strip()
 
 
 def pack(content: Content, title: str, language: str, try_url: str = "") -> Page:

@@ -12,8 +12,8 @@ from clusterlab.content.sheets.values import fill_values
 from clusterlab.content.texts import to_plain_text
 from clusterlab.runtime.messaging.mailbox import Message
 from simulation.replay.format import Chapter, Localized
-from simulation.replay.recorder import ReplayRecorder
-from simulation.scenarios.script import ScriptError
+from simulation.replay.recorder import ReplayRecorder, check_length
+from simulation.scenarios.script import ScriptError, is_wait
 
 
 def record_sheet(recorder: ReplayRecorder, text: str, manifests: Mapping[str, str]) -> Localized:
@@ -22,6 +22,8 @@ def record_sheet(recorder: ReplayRecorder, text: str, manifests: Mapping[str, st
     draft = read_draft(text, attachments.used_manifests(text, manifests))
     if draft.errors:
         raise ScriptError(draft.errors[0].line, draft.errors[0].text)
+    shown = (part for cue in draft.sheet.cues if cue.output != "hide" for part in cue.parts)
+    check_length(1 + sum(not is_wait(line) for part in shown for line in part.scene.lines), 0)
     player = _RecordingPlayer(draft, recorder)
     player.play()
     if player.stopped_at:

@@ -9,8 +9,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from simulation.kernel.meter import Meter
-from simulation.kernel.units import HOUR, SECOND, Instant
-from simulation.kube.objects.config import Secret
+from simulation.kernel.units import HOUR, SECOND, Duration, Instant
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.conditions.observer import Observer
 from simulation.lab.lab import Applied, Lab, Progress, RefusedCommand
@@ -18,6 +17,7 @@ from simulation.projection.deltas import Row, Tables, compute_delta
 from simulation.projection.frame import FrameFolder
 from simulation.replay import limits
 from simulation.replay.format import Chapter, Localized
+from simulation.replay.secret_log import SecretLog
 from simulation.scenarios.runner import Snapshot
 
 REAL_TIME = 3 * SECOND
@@ -40,7 +40,7 @@ OMITTED = "…"
 
 
 class TooLong(Exception):
-    """A replay has too many chapters, hours or bytes."""
+    """A replay has reached a limit. The message is the limit's name."""
 
 
 class Checkpoint(NamedTuple):
@@ -57,6 +57,7 @@ class _RecordedLab(Lab):
 
     def submit(self, command: CommandRecord, id: str, actor: str) -> Applied | RefusedCommand:
         outcome = super().submit(command, id, actor)
+        self.recorder.collect_secrets()
         self.recorder.note_change()
         return outcome
 
@@ -72,6 +73,7 @@ class _RecordedLab(Lab):
             end = min(until, recorder.due)
             progress = super().advance(end, STEP_EVENTS, "notable", watch)
             events += progress.events
+            recorder.collect_secrets()
             recorder.meter.spend(progress.events * EVENT_WORK)
             if progress.notable or self.now >= recorder.due:
                 recorder.take_frame(is_notable=bool(progress.notable))
@@ -90,8 +92,7 @@ class ReplayRecorder:
         self.chapters: list[Chapter] = []
         self.checkpoints: dict[int, Checkpoint] = {}
         """By chapter. A chapter that only reads has none."""
-        self.secrets: set[str] = set()
-        """Every value that a Secret has had, in base64."""
+        self.secrets = SecretLog()
         self.meter = Meter(limits.REPLAY_WORK_MAX)
         self._tables: Tables = {}
         self._tables_before_choice: Tables = {}
@@ -111,6 +112,8 @@ class ReplayRecorder:
             self._tables_before_choice = self._tables
         self._tables, self._choice = self._tables_before_choice, choice
         self.lab, lab.recorder, self._folder = lab, self, FrameFolder(lab)
+        self.secrets.follow(lab.world)
+        lab.sessions.on_command = self.secrets.add_command
         self._folder.subscribe(["problems"])
         self._read_at = self._changed_at = self._acted_at = self.due = lab.now
         self._notable_at, self._flight = lab.now - REAL_TIME, 0
@@ -132,6 +135,7 @@ class ReplayRecorder:
         chapter.caption = caption or chapter.caption
         if line and line not in (each for _, each in chapter.commands[-1:]):
             self._count_bytes(len(line))
+            self.secrets.add_texts([line])
             chapter.commands.append((now, line))
         self._acted_at = now
         return chapter
@@ -151,6 +155,11 @@ class ReplayRecorder:
     def follow(self, session: str) -> None:
         """Add whatever a session prints to the chapter in which it does so."""
         self._sessions[session] = "".join(line for _, line in self.chapters[-1].commands[-1:]), 0
+
+    def collect_secrets(self) -> None:
+        """Read the lab's latest writes. A Secret may come and go between two frames."""
+        self.secrets.catch_up()
+        self._count_bytes(0)
 
     def note_change(self) -> None:
         """Show a command's immediate effect, unless it's in the background, such as an editor's autosave."""
@@ -183,17 +192,13 @@ class ReplayRecorder:
         self._save_checkpoint()
 
     def _add_chapter(self) -> None:
-        if len(self.chapters) >= limits.REPLAY_CHAPTERS_MAX:
-            raise TooLong
         self.chapters.append(Chapter(choice=self._choice))
         self.take_frame(is_required=True)
 
     def _read(self) -> Tables:
         self._elapsed += self.lab.now - self._read_at
         self._read_at = self.lab.now
-        if self._elapsed > limits.REPLAY_HOURS_MAX * HOUR:
-            raise TooLong
-        self.secrets |= secret_values(self.lab)
+        check_length(len(self.chapters), self._elapsed)
         tables = {name: rows for name, rows in self._folder.snapshot().items() if name != "file"}
         self.meter.spend(sum(map(len, tables.values())) * ROW_WORK)
         return tables
@@ -240,13 +245,16 @@ class ReplayRecorder:
 
     def _count_bytes(self, count: int) -> None:
         self._bytes += count
-        if self._bytes > limits.REPLAY_BYTES_MAX:
-            raise TooLong
+        if self._bytes + self.secrets.characters > limits.REPLAY_BYTES_MAX:
+            raise TooLong("bytes")
 
 
-def secret_values(lab: Lab) -> set[str]:
-    """Return the values in a lab's Secrets, in base64."""
-    return {value for each in lab.world.store.list(Secret) for value in each.data.values()}
+def check_length(chapters: int, duration: Duration) -> None:
+    """Raise TooLong if a replay can't have that many chapters or that much lab time."""
+    if chapters > limits.REPLAY_CHAPTERS_MAX:
+        raise TooLong("actions")
+    if duration > limits.REPLAY_HOURS_MAX * HOUR:
+        raise TooLong("hours")
 
 
 def _visible(tables: Tables) -> list[dict[str, list[Any]]]:

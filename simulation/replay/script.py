@@ -6,10 +6,10 @@ from collections.abc import Callable
 from msgspec.structs import replace
 
 from simulation.replay.format import Localized
-from simulation.replay.recorder import ReplayRecorder
+from simulation.replay.recorder import ReplayRecorder, check_length
 from simulation.scenarios.player import Player, genesis_of
 from simulation.scenarios.runner import Snapshot, first_snapshot
-from simulation.scenarios.script import Script, ScriptError, Statement, is_wait
+from simulation.scenarios.script import Script, ScriptError, Statement, is_wait, parse_duration
 
 FindFiles = Callable[[str], dict[str, str] | None]
 COMMENT = re.compile(r"#\s*(\w+)(?:\.(\w+))?:\s*(.*\S)\s*")
@@ -24,6 +24,11 @@ def read_comment(script: Script, name: str, place: int = 0) -> Localized:
 def record_script(recorder: ReplayRecorder, script: Script, find_files: FindFiles) -> None:
     """Play a script into a recorder. Raise ScriptError if a line can't run."""
     place, nodes = _find_choice(script)
+    played = [*script.statements[:place], *script.statements[place:] * len(nodes)]
+    check_length(
+        1 + sum(not is_wait(each.text) for each in played),
+        sum(parse_duration(each.words[1]) for each in played if each.verb == "wait"),
+    )
     recorder.open(first_snapshot(genesis_of(script)))
     _ScriptPlayer(recorder, script, slice(place), find_files).play()
     before = Snapshot.temporary(recorder.lab)

@@ -56,6 +56,7 @@ def run_read_only(
     side_effects = repeats.side_effects
     try:
         words = to_argv(given)
+        world.sessions.on_command(words, world.sessions.given)
         with use_budget(), repeats.reading(world.now, words):
             output = _answered(world, words, server)
     except CommandError as problem:

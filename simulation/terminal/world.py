@@ -1,6 +1,6 @@
 """The world as the terminal sees it: a cluster together with the sessions that run against it."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from typing import Any, Protocol
 
@@ -17,6 +17,8 @@ class Sessions(Terminal["TerminalWorld"], Protocol):
     repeats: RepeatCounter
     given: dict[str, str]
     """Files that came with the line that is being answered."""
+    on_command: Callable[[Sequence[str], Mapping[str, str]], None]
+    """Shows an observer a command's expanded words, its files and its stdin. It may see a command more than once."""
 
     def giving(self, files: Mapping[str, str]) -> AbstractContextManager[None]:
         """Run a command with the files that came with its line, and its stdin as the file "-"."""

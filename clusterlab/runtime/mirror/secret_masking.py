@@ -100,6 +100,7 @@ COMMAND = re.compile(rf"(?:{WORD}|[ \t]|\\\n)+", re.DOTALL)
 WORDS = re.compile(WORD, re.DOTALL)
 SECRET = re.compile(r"(?<![\w-])secrets?(?![\w-])", re.IGNORECASE)
 CONFIG_MAP = re.compile(r"(?<![\w-])(?:configmaps?|cm)(?![\w-])", re.IGNORECASE)
+CREATE_CONFIG_MAP = re.compile(r"\s*(?:kubectl|k) create (?:configmap|cm) [^(`]*")
 PASSWORD_FLAG = re.compile(r"""["']?--(?:docker-pass[\w-]*|password|token)(?:=|["']?$)""")
 PATCH_FLAG = re.compile(r"""["']?(?:--patch(?:=|["']?$)|-p=?)""")
 LITERAL = re.compile(r"""(?:["']?-[\w-]+=|(?!["']?-))[^=]*=""")
@@ -144,7 +145,7 @@ def mask_command(text: str) -> str:
 def _mask_arguments(command: re.Match[str]) -> str:
     text = command[0]
     is_secret = bool(SECRET.search(text))
-    if not is_secret and CONFIG_MAP.search(text):
+    if CREATE_CONFIG_MAP.fullmatch(text) or (not is_secret and CONFIG_MAP.search(text)):
         return text
     words = WORDS.findall(text)
     has_literals = "--from-l" in text or (is_secret and "create" in words)

@@ -76,6 +76,7 @@ class Workstation:
         """Run a program."""
         name = words[0].removeprefix("/usr/bin/").removeprefix("/bin/")
         words = (name, *words[1:])
+        self.world.sessions.on_command(words, {**self.given, "-": stdin.text})
         if name == "sleep":
             return self.sleep(parse_sleep(words))
         if name == "chmod":

@@ -97,6 +97,7 @@ def _read_upstream(world: TerminalWorld, session: Session, call: ParsedCommand) 
         if stderr:
             session.say(world.now, stderr, STDERR)
         session.files["-"], session.upstream = output.stdout, []
+        world.sessions.on_command(session.argv, session.files)
     _read(world, session, call)
 
 

@@ -8,7 +8,7 @@ changes it only by sending requests (`Api.send` only dispatches them). A bug in 
 and not the lab (`_step`).
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
 from typing import Any
 from zlib import crc32
@@ -56,6 +56,7 @@ class SessionManager:
         self.repeats = RepeatCounter()
         self.given: dict[str, str] = {}
         """Files that came with the question that is answered."""
+        self.on_command: Callable[[Sequence[str], Mapping[str, str]], None] = lambda *_: None
 
     @contextmanager
     def giving(self, files: Mapping[str, str]) -> Iterator[None]:
@@ -81,6 +82,7 @@ class SessionManager:
 
         parent: the session of the line that waits for it. folder: that line's working directory.
         """
+        self.on_command(argv, files)
         self._make_room()
         # What comes with a line stands before what is kept beside the terminal. A shell hands over all of it.
         has_own = (

@@ -4,6 +4,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from clusterlab.replays import ready_made
+from simulation.replay.recorder import ReplayRecorder
 from tests.clusterlab.replays.pages import commands, endings, output, unpack
 
 pytestmark = pytest.mark.slow
@@ -95,10 +96,25 @@ def test_a_cue_sheet_keeps_its_captions_and_output_but_not_its_notes(record):
         ("wait 1s\npower-off nowhere", "demo.txt:2: .*nowhere"),
         ("# choose: worker-1\nwait 1s", "demo.txt:2: .*just before a power-off"),
         ("# scenario: default\ncue\nfrobnicate", "demo.txt:3: .*frobnicate"),
-        pytest.param("pwd\n" * 600, "The limits are 600 actions", id="too-long"),
     ],
 )
 def test_a_mistake_is_reported_and_writes_no_file(record, tmp_path, text, message):
     with pytest.raises(CommandError, match=message):
         record(text)
     assert not (tmp_path / "demo.html").exists()
+
+
+@pytest.mark.parametrize(
+    ("text", "limit"),
+    [
+        ("pwd\n" * 600, "600 actions"),
+        ("# scenario: default\n" + ("cue\n" + "pwd\n" * 6) * 100, "600 actions"),
+        ("wait 13h\nwait 12h", "24 hours"),
+        ("# choose: worker-2\npower-off worker-1\nwait 13h", "24 hours"),
+    ],
+    ids=["actions", "cues", "hours", "choices"],
+)
+def test_a_long_script_is_refused_before_it_is_played(record, monkeypatch, text, limit):
+    monkeypatch.delattr(ReplayRecorder, "take_frame")
+    with pytest.raises(CommandError, match=f"the limit of {limit}"):
+        record(text)

@@ -1,10 +1,13 @@
 """Recording, publishing and trying replays, through the views, a real host and the real queue."""
 
 import base64
+import shlex
 from datetime import timedelta
+from importlib import import_module
 from itertools import count
 
 import pytest
+from django.apps import apps
 from django.test import Client
 from django.utils import timezone
 
@@ -19,8 +22,10 @@ from clusterlab.runtime.labs import forks, lifecycle
 from clusterlab.runtime.labs.what_if import fork_at
 from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Lab, Link
+from clusterlab.runtime.storage.database import DatabaseUnavailable
 from simulation.lab.genesis import ENGINE
 from simulation.replay import limits as replay_limits
+from simulation.replay.recorder import ReplayRecorder
 from tests.clusterlab.courses.views.test_student_data import new_attempt
 from tests.clusterlab.replays.pages import commands, endings, output, unpack
 from tests.support.server.candidate import Candidate, run_jobs
@@ -52,6 +57,10 @@ class Demo:
 
     def read(self, line, **more):
         self.send("query", ask="line", line=line, **more)
+
+    def run(self, *lines):
+        for line in lines:
+            self.do("kubectl", 2, argv=["bash", "-c", line])
 
     def save(self):
         persistence.write_checkpoint(self.host.storage, self.hosted)
@@ -111,6 +120,27 @@ def test_only_a_limited_number_of_short_lines_is_stored(demo, monkeypatch):
     _, *chapters = demo.record()["chapters"]
 
     assert [output(each) for each in chapters] == ["one", "two"]
+
+
+@pytest.mark.parametrize("is_written_late", [False, True])
+@pytest.mark.parametrize("then", ["_store", "_let_go", "_drain"])
+def test_a_line_is_stored_once_after_a_database_delay(
+    demo, monkeypatch, clock, is_written_late, then
+):
+    def time_out(act, *_):
+        if is_written_late:
+            act()
+        raise DatabaseUnavailable
+
+    demo.read("echo hello")
+    with monkeypatch.context() as patch:
+        patch.setattr(demo.host.storage, "do", time_out)
+        demo.read("echo hello")
+    clock.advance(60)
+    arguments = {"_store": [[demo.hosted]], "_let_go": [demo.hosted], "_drain": []}
+    getattr(demo.host, then)(*arguments[then])
+
+    assert commands(demo.record()) == ["echo hello"] * 2
 
 
 def test_only_the_owner_publishes_and_withdraws(demo, client):
@@ -187,6 +217,93 @@ def test_secrets_are_masked_and_turn_copies_off(demo):
     assert demo.client.get(f"{demo.url}/try").status_code == 200
 
 
+SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"
+CREATE = "kubectl create secret generic db"
+LEAKS = {
+    "unapplied": (SECRET + "stringData:\n  PASS: VALUE", "grep PASS s", "tail -n 1 s"),
+    "quoted": (SECRET + "stringData:\n  p: 'VALUE' # note", "cut -d \"'\" -f 2 s | tail -n 1"),
+    "invalid": (SECRET + "stringData:\np: VALUE\n\t[", "grep p: s"),
+    "block": (SECRET + "stringData:\n  f: |\n    password=VALUE", "grep = s | cut -d= -f2"),
+    "json": ('{"kind":"Secret","data":{"p":"BASE64"}}', "jq -r .data.p s | base64 -d"),
+    "generator": ("secretGenerator:\n- name: s\n  literals:\n  - p=VALUE", "cat s"),
+    "script": (f"{CREATE} \\\n  --from-literal=p=VALUE", "tail -n 1 s"),
+    "here-document": ("", f"grep p: <<EOF\n{SECRET}stringData:\n  p: VALUE\nEOF"),
+    "registry": ("", "PW=VALUE", "kubectl create secret docker-registry s --docker-username=u --docker-password=$PW"),
+    "registry file": ('{"auths":{"r":{"password":"VALUE"}}}', f"{CREATE} --from-file=s", "jq .auths.r s"),
+    "failed": ("", "echo -n VALUE > pw.txt", f"{CREATE} -n nope --from-file=pw.txt"),
+    "mistyped": ("", f"mkdir d; cd d; echo VALUE > p; {CREATE} --oops --from-file k=./p; rm p"),
+    "dry run": ("", "pw=VALUE", f'{CREATE} --from-literal "p=$pw" --dry-run=client -o jsonpath={{.data.p}}'),
+    "env file": ("A=VALUE", f"{CREATE} -n nope --from-env-file=s", "cut -d= -f2 s"),
+    "piped": ("", f"echo -n VALUE | {CREATE} -n nope --from-file=p=/dev/stdin"),
+    "patch": ("", "P=VALUE", 'kubectl patch secret no -p "{stringData: {p: $P}}"'),
+    "URL": ("VALUE", f"{CREATE} --from-file=s", "kubectl create cm c --from-literal=url=redis://u:VALUE@db -o yaml"),
+    "escaped": ("", r"echo VALUE\$\' > p", f"{CREATE} --from-file=p"),
+    "part": ("", "T=VALUE", f"{CREATE} --from-literal=header=Bearer-$T"),
+    "short-lived": ("VALUE", f"{CREATE} --from-file=s; kubectl get secret db -o jsonpath={{.data.s}}; kubectl delete secret db", "cat s"),
+}  # fmt: skip
+"""The text of the file `s`, and the lines that follow."""
+
+
+@pytest.mark.parametrize("prefix", ["Never-app-1", "swordfish"])
+def test_a_value_is_masked_however_it_was_meant_to_reach_a_secret(prefix):
+    demo, forms = Demo(lifecycle.open_lab("empty")), {}
+    for number, (name, texts) in enumerate(LEAKS.items()):
+        value = chr(ord("a") + number) + prefix
+        forms[name] = value, (encoded := base64.b64encode(value.encode()).decode())
+        text, *lines = (each.replace("VALUE", value).replace("BASE64", encoded) for each in texts)
+        demo.do("save-file", name="s", text=text)
+        demo.run(*lines, "cd; rm s; kubectl delete secret --all")
+
+    replay = str(demo.record()["chapters"])
+
+    assert [name for name, each in forms.items() if any(form in replay for form in each)] == []
+
+
+def test_a_secret_that_was_never_created_turns_copies_off(demo):
+    demo.run("echo -n Fail-ed-555 > pw.txt")
+    demo.do("kubectl", argv=f"{CREATE} -n nope --from-file=pw.txt".split())
+    assert "Fail-ed" not in str(demo.record())
+    assert not StoredReplay.objects.get().allows_copies
+
+
+def test_config_maps_and_a_scenarios_own_secret_leave_copies_on():
+    demo, patch = Demo(lifecycle.open_lab("shop-v2")), '{"data":{"color":"red"}}'
+    for line in ("create configmap m --from-literal=color=blue", f"patch cm m -p '{patch}'"):
+        demo.do("kubectl", argv=["kubectl", *shlex.split(line)])
+    path = "/api/v1/namespaces/default/configmaps/m"
+    demo.do("api", request={"method": "PATCH", "path": path, "body": patch, "patch_type": "merge"})
+    demo.do("save-file", name="settings", text="color: green")
+    demo.run("kubectl create cm names --from-literal=secret=db")
+    demo.run("kubectl get cm,secret -o yaml | grep color")
+
+    assert "color=blue" in commands(demo.record())[0]
+    assert StoredReplay.objects.get().allows_copies
+
+
+def test_ordinary_words_are_only_masked_where_they_are_a_secrets_value(demo):
+    pairs = ("USER=shop", "N=1", "STAGE=production", "HOST=shop.local", "PW=secret")
+    demo.run(
+        " --from-literal=".join((CREATE, *pairs)), "kubectl set env deploy/pay --from=secret/db"
+    )
+    demo.do("add-worker", 60)
+    public = ["curl http://shop.local/", "kubectl get deploy -o wide", "kubectl get secret"]
+    public += ["kubectl create ns production", "kubectl scale deploy pay --replicas=1"]
+    private = {
+        "kubectl exec deploy/pay -- env | grep ^USER": "USER=••••••",
+        "kubectl exec deploy/pay -- printenv N": "••••••",
+        "kubectl exec deploy/pay -- sh -c 'echo $USER and $PW'": "•••••• and ••••••",
+        "kubectl get secret db -o jsonpath={.data.HOST} | base64 -d": "••••••",
+    }
+    demo.run(*public, *private, "echo -n shop > user.txt")
+
+    replay = demo.record()
+
+    shown = {each["commands"][0][1]: output(each) for each in replay["chapters"][1:]}
+    assert [line for line in public if "•" in shown.get(line, "•")] == []
+    assert {line: shown[line] for line in private} == private
+    assert "echo -n •••••• > user.txt" in shown and "•" not in str(endings(replay))
+
+
 @pytest.mark.parametrize("scenario", ["shop-v2", "servers", "empty"])
 def test_a_scenario_as_it_comes_can_be_copied(scenario):
     assert Demo(lifecycle.open_lab(scenario)).record()
@@ -251,12 +368,59 @@ def test_guests_graded_work_and_its_copies_are_refused(client):
     assert not StoredReplay.objects.exists()
 
 
-@pytest.mark.parametrize("limit", ["REPLAY_HOURS_MAX", "REPLAY_BYTES_MAX", "REPLAY_WORK_MAX"])
-def test_a_replay_beyond_a_limit_is_refused(demo, monkeypatch, limit):
-    monkeypatch.setattr(replay_limits, limit, 0)
+@pytest.mark.parametrize("is_from_earlier_release", [False, True])
+def test_a_reopened_task_and_its_copies_are_refused(client, is_from_earlier_release):
+    learner, free = Candidate().open(), lifecycle.open_lab()
+    learner.run("kubectl create ns mine")
+    learner.act("submit")
+    run_jobs("tasks")
+    url = learner.client.post(f"{learner.url}/1/reopen").url
+    if is_from_earlier_release:
+        Lab.objects.update(is_from_task=False)
+        migration = import_module("clusterlab.replays.migrations.0002_mark_task_labs")
+        migration.mark_task_labs(apps, None)
+    link = Link.objects.get(secret=url.partition("k=")[2].partition("&")[0])
+    assert request_replay(client, link).status_code == 403
+
+    copy, (user, teacher) = forks.copy_lab(link.lab), an_instructor()
+    room = user.classes.create(sheet=DEMO, link=forks.copy_lab(link.lab))
+    link.lab.delete()
+
+    assert request_replay(client, copy).status_code == 403
+    assert teacher.post(f"/class/{room.id}/replay").status_code == 403
+    assert request_replay(client, free).status_code == 302
+
+
+@pytest.mark.parametrize(
+    ("limit", "text"),
+    [
+        ("CHAPTERS", "0 actions"),
+        ("HOURS", "0 hours"),
+        ("BYTES", "0 MB"),
+        ("WORK", "about 0 minutes"),
+    ],
+)
+def test_a_refusal_names_the_limit(demo, monkeypatch, limit, text):
+    monkeypatch.setattr(replay_limits, f"REPLAY_{limit}_MAX", 0)
+    if limit in ("CHAPTERS", "HOURS"):
+        monkeypatch.delattr(ReplayRecorder, "take_frame")
     demo.do("add-worker")
     assert demo.record() is None
-    assert "too much for one replay" in demo.manage(title="Long").text
+    assert f"the limit of {text}" in demo.manage(title="Long").text
+
+
+def test_actions_are_counted_before_recording_without_typos_or_repeats(demo, monkeypatch):
+    monkeypatch.setattr(replay_limits, "REPLAY_CHAPTERS_MAX", 3)
+    demo.do("power-off", 0, node="worker-1")
+    demo.do("power-off", node="worker-2")
+    demo.do("save-file", name="notes", text="")
+    demo.read("kubectl gte nodes")
+    demo.read("pwd")
+    assert len(demo.record()["chapters"]) == 3
+
+    demo.read("ls")
+    monkeypatch.delattr(ReplayRecorder, "take_frame")
+    assert demo.record() is None and "3 actions" in demo.manage().text
 
 
 def test_an_owner_has_a_limited_number_of_replays(client, monkeypatch):

@@ -47,8 +47,8 @@ class Command(BaseCommand):
             output.write_bytes(page.html.encode())
         except ScriptError as problem:
             raise _mistake(f"{path}:{problem.line}: {problem.text}") from None
-        except (TooLong, TooMuchWork):
-            raise _mistake(f"{path}: {packer.describe_limits()}") from None
+        except (TooLong, TooMuchWork) as problem:
+            raise _mistake(f"{path}: {packer.describe_limit(packer.name_limit(problem))}") from None
         except OSError as problem:
             raise _mistake(f"{problem.filename or output}: {problem.strerror}") from None
 

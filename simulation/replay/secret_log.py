@@ -1,0 +1,102 @@
+"""Secret log: collects what a lab's Secrets held or were meant to hold, even if a command failed."""
+
+import base64
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise
+from posixpath import basename, normpath
+
+from simulation.kube.objects.config import Secret
+from simulation.kube.world import World
+
+Entry = tuple[str, str]
+"""A key, if it's known, and a value."""
+MENTION = re.compile(r"[Ss]ecret|stringData")
+RESOURCE = re.compile(r"secrets?(/.*)?", re.IGNORECASE)
+
+
+class SecretLog:
+    """Only collects. It runs inside a lab's commands, so it must not raise or use their budget."""
+
+    def __init__(self) -> None:
+        self.entries: set[Entry] = set()
+        self.patches: set[str] = set()
+        self.texts: set[str] = set()
+        """Files, input and lines that may define a Secret."""
+        self.characters = 0
+        """The size of the texts."""
+
+    def follow(self, world: World) -> None:
+        """Start reading a lab."""
+        self._world, self._version = world, world.store.version
+        self._files: dict[str, str] = {}
+        self._add_objects(world.store.list(Secret))
+        self.catch_up()
+
+    def catch_up(self) -> None:
+        """Collect the lab's writes and files since the last call."""
+        store, files = self._world.store, self._world.outside.files
+        changes, self._version = store.changes_since(self._version), store.version
+        self._add_objects(store.list(Secret) if changes is None else (e.new for e in changes))
+        if files != self._files:
+            self.add_texts(text for _, text in files.items() - self._files.items())
+            self._files = dict(files)
+
+    def add_texts(self, texts: Iterable[str]) -> None:
+        """Keep the texts that mention a Secret."""
+        for text in texts:
+            if text not in self.texts and MENTION.search(text):
+                self.texts.add(text)
+                self.characters += len(text)
+
+    def add_command(self, words: Sequence[str], given: Mapping[str, str]) -> None:
+        """Collect a command's input. `given` has the files that came with it, and its stdin as "-"."""
+        self.catch_up()
+        self.add_texts(given.values())
+        if not any(map(RESOURCE.fullmatch, words)):
+            return
+        files = {**self._files, **given}
+        for word, following in pairwise([*words, ""]):
+            flag, equals, value = word.partition("=")
+            self._add_flag(flag, value if equals else following, files)
+
+    def _add_flag(self, flag: str, value: str, files: Mapping[str, str]) -> None:
+        if flag.startswith("--from-l"):
+            self.entries.add(_split(value))
+        elif flag.startswith("--docker-pass"):
+            self.entries.add(("password", value))
+        elif flag.startswith("--from-f") or flag == "--key":
+            self.entries.update(("", text) for text in _read_files(value, files))
+        elif flag.startswith("--from-e"):
+            lines = "\n".join(_read_files(value, files)).splitlines()
+            self.entries.update(_split(each) for each in lines if "=" in each)
+        elif flag == "--patch-file":
+            self.patches.update(_read_files(value, files))
+        elif flag in ("-p", "--patch"):
+            self.patches.add(value)
+
+    def _add_objects(self, objects: Iterable[object]) -> None:
+        for each in objects:
+            if isinstance(each, Secret):
+                self.entries.update(each.data.items())
+                self.entries.update((key, decode(value)) for key, value in each.data.items())
+
+
+def decode(encoded: str) -> str:
+    """Return the text behind some base64, or "" if it's invalid."""
+    try:
+        return base64.b64decode("".join(encoded.split()), validate=True).decode(errors="replace")
+    except ValueError:
+        return ""
+
+
+def _split(assignment: str) -> Entry:
+    key, equals, value = assignment.partition("=")
+    return (key.strip(), value) if equals else ("", key)
+
+
+def _read_files(sources: str, files: Mapping[str, str]) -> Iterator[str]:
+    """Yield the files or directories that a flag names. Only the last name counts, in case the path is wrong."""
+    paths = (_split(each)[1].replace("/dev/stdin", "-") for each in sources.split(","))
+    names = {basename(normpath(each)) for each in paths}
+    return (text for path, text in files.items() if names & {*f"./{path}".split("/")[-2:]})
