@@ -1,18 +1,17 @@
 """A picture's failure counter agrees with the step's text. The lab, its watch and the page's store are all real."""
 
 import subprocess
-from functools import cache
 
 import msgspec
 import pytest
 
 from clusterlab.content.lessons import scenes
-from clusterlab.content.lessons.proof import Playthrough, without_alternatives
+from clusterlab.content.lessons.proof import Playthrough
 from clusterlab.runtime import models
 from clusterlab.runtime.host.watches import WatchTracker
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.projection.frame import FrameFolder
-from tests.js.coached_step import find_lesson
+from tests.support.coached_step import play_until
 from tests.support.coaching import FOLDER
 from tools.vendor import find_node
 
@@ -26,13 +25,6 @@ store.update(frame);
 process.stdout.write(String(countFailures(store, frame.at)));
 process.exit();
 """
-
-
-@cache
-def played(number: int, until: str) -> Playthrough:
-    playthrough = Playthrough(without_alternatives(find_lesson(number)), seed=7)
-    playthrough.play(until)
-    return playthrough
 
 
 class WatchedStep:
@@ -80,7 +72,7 @@ class WatchedStep:
 
 
 def test_the_counter_and_the_text_round_alike() -> None:
-    step = WatchedStep(played(28, "again"), "release")
+    step = WatchedStep(play_until(28, "again"), "release")
     step.run(ROLL_OUT, MINUTE)
     lost = step.quoted(scenes.GOAL)
 
@@ -90,7 +82,7 @@ def test_the_counter_and_the_text_round_alike() -> None:
 
 
 def test_the_counter_and_the_text_both_include_an_early_rollout() -> None:
-    step = WatchedStep(played(28, "again"), "more")
+    step = WatchedStep(play_until(28, "again"), "more")
     step.run(ROLL_OUT, 20 * SECOND)
     early = step.counter()
     step.run("kubectl scale deployment booking --replicas=3", 20 * SECOND)
@@ -103,7 +95,7 @@ def test_the_counter_and_the_text_both_include_an_early_rollout() -> None:
 
 
 def test_a_clean_rollout_shows_no_failures_from_earlier_steps() -> None:
-    step = WatchedStep(played(28, "again"), "again")
+    step = WatchedStep(play_until(28, "again"), "again")
     step.run(ROLL_OUT, MINUTE)
     assert scenes.GOAL in step.tracker.watch.came
 
@@ -113,7 +105,7 @@ def test_a_clean_rollout_shows_no_failures_from_earlier_steps() -> None:
 
 
 def test_the_counter_starts_at_the_mark_that_the_text_counts_from() -> None:
-    step = WatchedStep(played(30, "sale"), "sale")
+    step = WatchedStep(play_until(30, "sale"), "sale")
     step.run("load 1100/s http://shop.local/", 10 * SECOND)
     assert step.counter() > 0
     step.run("load 1500/s http://shop.local/", MINUTE)

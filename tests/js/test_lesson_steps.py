@@ -7,7 +7,7 @@ import pytest
 from clusterlab.content.challenges.loader import load_challenge
 from clusterlab.content.lessons.controls import controls_at
 from simulation.lab.queries import answer
-from tests.js.coached_step import CHALLENGE, CoachedStep, find_lesson
+from tests.support.coached_step import CHALLENGE, CoachedStep, find_lesson
 from tests.support.coaching import Call, read_tables, start_coach
 
 

@@ -16,6 +16,7 @@ from clusterlab.lessons.runs.task_outcomes import SOLVED
 from tests.browser.screen_checker import LAYOUTS, ScreenChecker, open_screen_checker
 from tests.clusterlab.lessons.model_student import ModelStudent, RecordingLearner
 from tests.mistakes.sample import check_sample
+from tests.support.coach_cases import check_steps
 from tests.support.coaching import Call, start_coach
 from tests.support.server.courses import enroll, new_course
 from tools.machine import find_chromium, headless_shell
@@ -63,6 +64,7 @@ def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, coach, mon
     check_credit(lesson)
     if coach:
         check_sample(student.checks, student.task_starts, coach)
+        check_steps(student.checks, student.task_starts, coach)
     learners = [student, *take_reviews(student)]
     if player is None:
         pytest.skip("The lesson passed, but Chromium isn't installed to draw it")

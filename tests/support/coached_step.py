@@ -31,7 +31,8 @@ def find_lesson(number: int) -> Lesson:
 
 
 @cache
-def _played(number: int, until: str) -> Playthrough:
+def play_until(number: int, until: str) -> Playthrough:
+    """Play a lesson's main solutions up to the start of a step."""
     playthrough = Playthrough(without_alternatives(find_lesson(number)), seed=7)
     playthrough.play(until)
     return playthrough
@@ -41,9 +42,18 @@ class CoachedStep:
     """A step's task, or the lesson's challenge, in a separate lab."""
 
     def __init__(
-        self, call: Call, number: int, id: str, until: str = "", seed: int = SAMPLE_SEED
+        self,
+        call: Call,
+        number: int,
+        id: str,
+        until: str = "",
+        seed: int = SAMPLE_SEED,
+        start: tuple[Runner, dict[str, Any]] | None = None,
     ) -> None:
-        """Steps with the same `until` share one playthrough, which ends at that step. `seed` picks a challenge's variant."""
+        """Steps with the same `until` share one playthrough, which ends at that step. `seed` picks a challenge's variant.
+
+        If the lesson has already been played, `start` has the step's lab and the values that the text refers to.
+        """
         self._call, self._lesson = call, find_lesson(number)
         self._screen: dict[str, Any] = {"phase": {}, "challenge": None, "step": id, "values": {}}
         self._attempts: list[dict[str, Any]] = []
@@ -55,14 +65,17 @@ class CoachedStep:
         self.message: Message = {}
         """The message that is on the screen now."""
         if step := self._lesson.structure.step(id):
-            self._open_step(step, _played(number, until or id))
+            if start is None:
+                played = play_until(number, until or id)
+                start = played.kept[id], played.read
+            self._open_step(step, *start)
         else:
             self._open_challenge(seed)
         self._screen["known"] = read_tables(self.lab)["problem"]
 
-    def _open_step(self, step: Step, playthrough: Playthrough) -> None:
+    def _open_step(self, step: Step, start: Runner, values: dict[str, Any]) -> None:
         assert step.do is not None
-        runner = playthrough.kept[step.id].fork()
+        runner = start.fork()
         # Auto plays at normal speed while something is happening.
         self.lab, self._speed = runner.lab, 1.0 if step.do.speed == "auto" else float(step.do.speed)
         self._observer = runner.observe(
@@ -72,7 +85,7 @@ class CoachedStep:
         phase = next(each["do"] for each in steps if each["id"] == step.id)
         self._screen |= {
             "phase": phase,
-            "values": playthrough.read,
+            "values": values,
             "hasControls": bool(step.controls),
         }
         self.files: dict[str, str] = self._lesson.files | self.lab.world.outside.files
