@@ -12,6 +12,8 @@ from hypothesis.internal.conjecture import providers
 
 from tests.support.frame_stack import reserve_frame_stack
 
+pytest.register_assert_rewrite("tests.support.engine", "tests.support.server")
+
 settings.register_profile(
     "seeded",
     derandomize=True,

@@ -7,7 +7,7 @@ from tests.browser.course_player import POST_ACTION
 from tests.browser.learner import Learner
 from tests.browser.test_redo_step import update_latest
 from tests.browser.visitor import Visit
-from tests.clusterlab.lessons.runs.test_project import BAKERY
+from tests.support.server.lesson_steps import BAKERY
 
 pytestmark = pytest.mark.slow
 

@@ -11,8 +11,8 @@ from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs import forks
 from clusterlab.runtime.models import Lab
 from clusterlab.trace import limits
-from tests.clusterlab.chaos.test_hosted import SECOND_REPLICA, Owner
 from tests.support.server.candidate import Candidate, run_jobs
+from tests.support.server.chaos import SECOND_REPLICA, Owner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -15,7 +15,7 @@ from simulation.kube.controllers.framework.heartbeats import (
 )
 from simulation.kube.settings import Settings
 from simulation.lab import commands
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 HORIZON = 400 * SECOND
 

@@ -16,7 +16,7 @@ from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS
-from tests.laws.test_lab_laws import newborn
+from tests.support.engine.journals import newborn
 
 MANIFEST = """
 apiVersion: apps/v1

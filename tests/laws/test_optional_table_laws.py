@@ -12,9 +12,9 @@ from simulation.projection.frame import FrameFolder
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
 from simulation.projection.topics import TOPICS
 from simulation.terminal import pipelines
-from tests.simulation.projection.test_frames import an_act
 from tests.support.cases import soak_after
 from tests.support.engine.blog import blog_lab
+from tests.support.engine.random_actions import an_act
 
 STEPS = 14
 LINES = (

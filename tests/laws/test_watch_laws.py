@@ -8,7 +8,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.lab import Lab
-from tests.laws.test_lab_laws import JOURNALS, SEEDS, opened
+from tests.support.engine.journals import JOURNALS, SEEDS, opened
 
 CONDITIONS = [
     '!machine("worker-3").on',

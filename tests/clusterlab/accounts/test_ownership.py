@@ -7,7 +7,7 @@ from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.models import Lab
-from tests.clusterlab.courses.views.test_student_data import new_attempt
+from tests.support.server.assignments import new_attempt
 from tests.support.server.classroom import DEMO, an_instructor
 from tests.support.server.courses import enroll, new_course
 

@@ -21,7 +21,7 @@ from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage.retention import labs_expiring
 from simulation.kernel.meter import Meter, TooMuchWork
 from simulation.scenarios.runner import Runner
-from tests.clusterlab.courses.assignments.test_assigned_work import Learner
+from tests.support.server.assignments import Learner
 from tests.support.server.author import DEFINITION, FILES, TEXT, Author
 from tests.support.server.candidate import run_jobs
 

@@ -13,36 +13,13 @@ from clusterlab.jobs.models import HEAVY
 from clusterlab.runtime import keys
 from clusterlab.runtime.host import persistence
 from clusterlab.runtime.host.loop import Host
-from clusterlab.runtime.labs import lifecycle
-from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage import archive
 from simulation.chaos import limits as engine_limits
-from simulation.chaos.report import Rules
 from tests.support.server.candidate import Candidate, run_jobs
+from tests.support.server.chaos import NODES, PAY, SECOND_REPLICA, Owner
 
 pytestmark = pytest.mark.django_db(transaction=True)
-PAY, NODES = "default/Deployment/pay", Rules(("node",))
-SECOND_REPLICA = {"do": "kubectl", "argv": ["kubectl", "scale", "deploy/pay", "--replicas=2"]}
-
-
-class Owner:
-    def __init__(self):
-        self.link, self.client = lifecycle.open_lab(), Client()
-        self.id = self.link.lab_id
-
-    def url(self, path="chaos", role="owner"):
-        return f"/lab/{self.id}/{path}?k={self.link.lab.links.get(role=role).secret}"
-
-    def state(self, **headers):
-        return self.client.get(self.url(), headers=headers).json()
-
-    def test_nodes(self):
-        jobs.start_test(self.id, NODES)
-        run_jobs("tasks")
-
-    def send(self, id, body):
-        mailbox.post(self.id, mailbox.Message("command", id, "me", "", body))
 
 
 @pytest.fixture

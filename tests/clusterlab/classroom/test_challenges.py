@@ -14,9 +14,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge
 from clusterlab.runtime import keys
 from clusterlab.runtime.messaging.mailbox import Message, post
-from tests.clusterlab.classroom.members.test_students import results_page, table
-from tests.clusterlab.classroom.test_classroom import taught
-from tests.support.server.classroom import Hall, a_browser
+from tests.support.server.classroom import Hall, a_browser, results_page, table, taught
 from tests.support.server.learner import LESSON, Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

@@ -17,7 +17,7 @@ from clusterlab.content.texts import to_plain_text
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import Lab
-from tests.support.server.classroom import Hall, an_instructor
+from tests.support.server.classroom import QUICK_LESSONS, Hall, an_instructor, taught
 from tests.support.server.fake_clock import FakeClock
 from tests.support.server.running import ROOT
 
@@ -110,30 +110,11 @@ def results(hall: Hall) -> dict:
     return build_results(hall.room, "en")
 
 
-def taught(hall: Hall) -> list[str]:
-    """Go through a whole class with the blue button; return the questions that came otherwise."""
-    while (do := hall.state()["next"]["do"]) != "end":
-        if do == "wait":
-            hall.wait()
-        else:
-            assert hall.do("next") == "", hall.state()["cue"]
-    return [each.key for each in hall.room.questions.all() if each.came != each.right]
-
-
 def test_the_ready_class_can_be_taught_to_its_end_and_the_lab_decides_every_question() -> None:
     hall = Hall.ready()
     hall.join("gold tern")
 
     assert taught(hall) == [] and hall.room.questions.count() == 6
-
-
-QUICK_LESSONS = (
-    "container-or-virtual-machine",
-    "who-repairs-it-at-night",
-    "who-decides-who-works",
-    "graceful-shutdown",
-)
-"""`make test-system` teaches these four, which include a goal that uses time. `make soak` teaches the rest."""
 
 
 @pytest.mark.parametrize(

@@ -9,9 +9,7 @@ from clusterlab.accounts.models import Person
 from clusterlab.content.sheets import checker, headers, loader
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import class_control
-from tests.clusterlab.classroom.members.test_students import start_lesson, table
-from tests.clusterlab.classroom.test_classroom import taught
-from tests.support.server.classroom import Hall
+from tests.support.server.classroom import Hall, start_lesson, table, taught
 from tests.support.server.learner import LESSON, Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

@@ -16,39 +16,11 @@ from clusterlab.courses.lifecycle import creation
 from clusterlab.courses.models import ASSISTANT, EXAM, LESSONS, TASKS, Adjustment
 from clusterlab.courses.plan import sample
 from clusterlab.lessons.solutions import challenge_tasks
-from tests.support.server.courses import assign, enroll, new_course, staff_client
+from tests.support.server.assignments import Planner
+from tests.support.server.courses import assign, enroll, staff_client
 
 pytestmark = pytest.mark.django_db
 GUIDE = Path(__file__).parents[3] / "docs/teaching-a-course.md"
-
-
-class Planner:
-    def __init__(self, course=None):
-        self.course = course or new_course(time_zone="America/New_York")
-        self.client, self.url = staff_client(self.course), f"{self.course.url}/assignments"
-
-    def start(self, day="2090-02-06", **more):
-        self.client.post(f"{self.course.url}/plan/sample", {"start": day, **more})
-        self.course.refresh_from_db()
-        return self
-
-    def page(self):
-        """Return what a browser would send for the unedited grid."""
-        grid = self.client.get(self.url).context["grid"]
-        return {
-            each.html_name: each.value() or ""
-            for form in (grid.weights, *grid.rows)
-            for each in form
-        }
-
-    def save(self, edits, page=None):
-        response = self.client.post(f"{self.course.url}/plan", (page or self.page()) | edits)
-        self.course.refresh_from_db()
-        return response
-
-    def local_dates(self):
-        rows = self.course.assignments.order_by("id").values_list("opens_at", "due_at")
-        return [at.astimezone(self.course.zone).replace(tzinfo=None) for row in rows for at in row]
 
 
 @pytest.fixture

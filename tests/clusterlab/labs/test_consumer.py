@@ -12,42 +12,18 @@ import pytest
 from asgiref.sync import sync_to_async
 from django.db import OperationalError, connection, connections
 
-from clusterlab.asgi import application
 from clusterlab.labs import hub as hubs
 from clusterlab.labs import limits
 from clusterlab.labs.close_codes import BACKEND_UNAVAILABLE, MOVED, NOT_FOUND, TOO_MANY_REFUSALS
 from clusterlab.labs.consumer import LabConsumer
-from clusterlab.runtime import keys
 from clusterlab.runtime.labs.lifecycle import open_lab, start_over
-from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Lab, Link
 from simulation.lab.genesis import ENGINE, STATE
 from tests.support.server.fake_clock import FakeClock
+from tests.support.server.lab_sockets import POWER_OFF, connect, first_answer, messages_of
 from tests.support.server.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
-POWER_OFF = {"do": "power-off", "node": "worker-3", "id": "c1"}
-
-
-async def connect(link: Link) -> Socket:
-    path = f"/ws/lab/{link.lab_id}?k={link.secret}"
-    socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
-    assert (await socket.connect())[0]
-    return socket
-
-
-async def messages_of(link: Link, message: dict[str, Any]) -> list[mailbox.Message]:
-    """Say something through a link, and return what came into the lab's inbox."""
-    keys.connection().delete(keys.inbox(link.lab_id))
-    socket = await connect(link)
-    await socket.send_json_to(message)
-    # Messages are dealt with one after the other: once this is refused, the first has arrived.
-    await socket.send_json_to({"nothing": "known", "id": "last"})
-    while (await socket.receive_json_from()).get("id") != "last":
-        pass
-    await socket.disconnect()
-    raw = keys.connection().lrange(keys.inbox(link.lab_id), 0, -1)
-    return [mailbox.decode(each) for each in raw]
 
 
 async def test_a_command_says_who_gave_it_and_not_by_which_secret() -> None:
@@ -73,16 +49,6 @@ async def test_who_only_looks_commands_nothing(message: dict[str, Any]) -> None:
     messages = await messages_of(viewer, message)
 
     assert [each.kind for each in messages if each.kind in ("command", "pace")] == []
-
-
-async def first_answer(link: Link, message: dict[str, Any]) -> dict[str, Any]:
-    """Say something through a link, and return what its sender is told."""
-    socket = await connect(link)
-    await socket.send_json_to(message)
-    while (answer := await socket.receive_json_from()).get("id") != message["id"]:
-        pass
-    await socket.disconnect()
-    return answer
 
 
 async def test_only_its_owner_lets_a_lab_that_stands_still_go_on() -> None:

@@ -14,8 +14,8 @@ from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.models import Link
 from simulation.lab import commands
 from simulation.scenarios.examples import attach_examples
-from tests.clusterlab.labs.test_consumer import messages_of
 from tests.support.engine.scripts import Console
+from tests.support.server.lab_sockets import messages_of
 from tests.support.server.running import PATIENCE_S
 
 URL = "https://k8s.io/examples/"

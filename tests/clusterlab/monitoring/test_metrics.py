@@ -16,8 +16,8 @@ from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.messaging import mailbox
-from tests.clusterlab.labs.test_consumer import POWER_OFF, connect
 from tests.support.server.candidate import Candidate
+from tests.support.server.lab_sockets import POWER_OFF, connect
 
 pytestmark = pytest.mark.django_db(transaction=True)
 TOKEN = "the-right-token"

@@ -22,8 +22,8 @@ from clusterlab.runtime.models import Lab, Link
 from simulation.kernel.reasons import Refused
 from simulation.lab import queries
 from simulation.lab.commands.terminal import Kubectl
-from tests.clusterlab.labs.test_consumer import first_answer
 from tests.support.server.candidate import Candidate, run_jobs
+from tests.support.server.lab_sockets import first_answer
 from tests.support.server.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)

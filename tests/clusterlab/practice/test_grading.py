@@ -18,12 +18,17 @@ from clusterlab.practice.models import FAILED, GRADED, NOT_GRADED, PENDING, UNOP
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
 from simulation.lab.lab import Lab as Universe
-from tests.support.server.candidate import TASK, Candidate, run_jobs, stay_up
+from tests.support.server.candidate import (
+    DELETE,
+    PORT,
+    SELECTOR,
+    TASK,
+    Candidate,
+    run_jobs,
+    stay_up,
+)
 
 pytestmark = pytest.mark.django_db(transaction=True)
-SELECTOR = "kubectl -n {ns} set selector service {app} app={app}"
-DELETE = "kubectl -n {ns} delete service {app}"
-PORT = """kubectl -n {ns} patch service {app} -p '{{"spec":{{"ports":[{{"port":{port},"targetPort":80}}]}}}}'"""
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab
 from clusterlab.runtime.storage import archive
 from simulation.kernel.units import SECOND
-from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
+from tests.support.engine.custom_resources import CRD, applied, cron_tab
 from tests.support.server.fake_clock import FakeClock
 
 pytestmark = pytest.mark.django_db(transaction=True)

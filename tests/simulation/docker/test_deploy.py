@@ -4,6 +4,7 @@ from msgspec import UNSET
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
+from tests.support.engine.images import page, publish, run
 from tests.support.engine.terminals import a_lab, typed
 
 SITE = 'FROM nginx:alpine\nCOPY index.html /usr/share/nginx/html/\nCMD ["nginx", "-g", "daemon off;"]\n'
@@ -11,22 +12,6 @@ NOTES = {
     "package.json": '{"scripts": {"start": "node notes.js"}, "dependencies": {"express": "4"}}',
     "notes.js": "const app = require('express')()\napp.get('/', (q, r) => r.send(process.env.TEXT))\napp.listen(3000)",
 }
-
-
-def publish(lab, name, files, push=True):
-    lab.world.outside.files = files
-    assert typed(lab, f"docker build -q -t {name} .").status == 0
-    assert not push or typed(lab, f"docker push {name}").status == 0
-
-
-def run(lab, pod, image, node="worker-1", policy="IfNotPresent"):
-    overrides = f"""--overrides='{{"spec": {{"nodeName": "{node}"}}}}'"""
-    typed(lab, f"kubectl run {pod} --image={image} --image-pull-policy={policy} {overrides}")
-    lab.advance(lab.now + 15 * SECOND)
-
-
-def page(lab, pod, port=80):
-    return typed(lab, f"kubectl exec {pod} -- wget -qO- localhost:{port}").text.strip()
 
 
 def test_a_container_runs_the_digest_that_its_node_pulled():

@@ -4,8 +4,7 @@ from itertools import pairwise
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kube.faults.test_power import do
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, do, typed
 
 LEASE = "kubectl get lease kube-scheduler -n kube-system"
 

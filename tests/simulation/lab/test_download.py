@@ -6,7 +6,7 @@ import yaml
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import SECOND
 from simulation.lab import commands, queries
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 BLOG = """
 {apiVersion: v1, kind: Namespace, metadata: {name: blog}}

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kernel.limits import EVENTS_PER_INSTANT_MAX
 from simulation.kernel.units import SECOND
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 
 @pytest.mark.parametrize("budget", [None, EVENTS_PER_INSTANT_MAX])

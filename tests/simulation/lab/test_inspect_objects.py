@@ -13,7 +13,7 @@ from simulation.kube.scheduler import decisions
 from simulation.kube.scheduler.rejections import Rejection, group_rejections
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 WORKERS = [f"worker-{n}" for n in range(1, 5)]
 

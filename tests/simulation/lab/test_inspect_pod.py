@@ -11,7 +11,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from simulation.lab.limits import VARIABLES_SHOWN_MAX
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 NGINX = {"name": "app", "image": "nginx:1.27"}
 SETTINGS = {"kind": "ConfigMap", "metadata": {"name": "settings"}, "data": {"A": "1", "B": "2"}}

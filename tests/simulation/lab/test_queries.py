@@ -6,7 +6,7 @@ from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 
 def warnings_of(lab: Lab, pod: str) -> list[dict[str, Any]]:

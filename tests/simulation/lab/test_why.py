@@ -7,7 +7,7 @@ import pytest
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 SHOP = "shop.local/"
 

@@ -12,8 +12,8 @@ from simulation.lab.limits import CLIENT_LINES_MAX
 from simulation.lab.setup.initial_world import OPENS_AT
 from simulation.projection.frame import FrameFolder
 from simulation.projection.latest_change import latest_change
-from tests.laws.test_lab_laws import opened
 from tests.support.engine.api_client import ApiClient
+from tests.support.engine.journals import opened
 
 CORE = "/api/v1/namespaces/default"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"

@@ -7,7 +7,7 @@ from simulation.lab import commands
 from simulation.lab.lab import Lab
 from simulation.projection.fault_clocks import clocks_row
 from simulation.projection.frame import FrameFolder
-from tests.simulation.kube.api.test_lab_quota import lab
+from tests.support.engine.terminals import lab
 
 
 def do(small: Lab, act: dict) -> None:

@@ -3,7 +3,7 @@
 from unittest.mock import patch
 
 from simulation.projection import frame
-from tests.simulation.kube.api.test_lab_quota import lab
+from tests.support.engine.terminals import lab
 
 
 def test_a_frame_hashes_only_the_files_that_changed() -> None:

@@ -5,7 +5,7 @@ from simulation.lab import commands
 from simulation.lab.limits import HISTORY_SAMPLES_MAX
 from simulation.projection.frame import FrameFolder
 from simulation.projection.history import History
-from tests.simulation.kube.api.test_lab_quota import lab
+from tests.support.engine.terminals import lab
 
 
 def a_route(failed: int) -> dict:

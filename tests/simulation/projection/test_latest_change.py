@@ -4,7 +4,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Lab
 from simulation.projection.latest_change import latest_change
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 
 def submit(lab: Lab, name: str, **command: object) -> None:

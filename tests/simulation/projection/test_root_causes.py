@@ -8,11 +8,11 @@ from simulation.kernel.units import SECOND
 from simulation.lab.genesis import Genesis
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
-from tests.simulation.docker.test_deploy import publish
-from tests.simulation.lab.inspect.test_request import describe, failure, follow
 from tests.simulation.projection import test_apps
 from tests.simulation.projection.test_problems import Viewer
+from tests.support.engine.images import publish
 from tests.support.engine.problem_cases import claim, deployment, manifest, play, script
+from tests.support.engine.requests import describe, failure, follow
 from tests.support.engine.terminals import a_lab, open_lab, typed
 
 pytestmark = pytest.mark.slow

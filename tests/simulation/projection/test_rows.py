@@ -6,9 +6,8 @@ from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.projection.rows import pod_row, service_rows
-from tests.simulation.kube.api.test_lab_quota import lab
 from tests.simulation.kube.network.test_loopback import TWO
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, lab, typed
 
 
 @pytest.mark.slow

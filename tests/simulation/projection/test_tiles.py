@@ -11,8 +11,7 @@ from simulation.lab import commands
 from simulation.lab.lab import Lab
 from simulation.lab.limits import STORY_MAX
 from simulation.projection.frame import FrameFolder
-from tests.simulation.kube.api.test_lab_quota import lab
-from tests.support.engine.terminals import typed
+from tests.support.engine.terminals import lab, typed
 
 WORKERS = 30
 

@@ -2,11 +2,13 @@
 
 from functools import cache
 
+import yaml
+
 from simulation.kernel.units import MINUTE
 from simulation.kubectl.session import DONE
 from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
-from simulation.lab.lab import Applied, Lab
+from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.scenarios.catalogue import DEFAULT, content_of
 from simulation.scenarios.examples import with_examples
 from simulation.scenarios.player import CREATED_AT
@@ -68,3 +70,24 @@ def typed(
     for each in body["lines"]:
         said[each["stream"]] += f"{each['text']}\n"
     return Typed(said["stdout"], said["stderr"], body["exit_code"])
+
+
+def lab(**scenario: object) -> Lab:
+    """Return a new lab of the default scenario, with some of its fields replaced."""
+    content = yaml.safe_load(content_of("default")) | scenario
+    return open_lab(Genesis(7, "default", yaml.safe_dump(content), 1_790_000_000))
+
+
+def do(lab: Lab, **command: object) -> Applied | RefusedCommand:
+    """Submit a command."""
+    return lab.submit(commands.parse(dict(command)), "id", "somebody")
+
+
+def start_session(lab: Lab, line: str) -> str:
+    given = {"do": "kubectl", "argv": pipelines.split_line(line)}
+    lab.submit(commands.parse(given), "attached", "tester")
+    return "attached"
+
+
+def read_session(lab: Lab, session: str) -> dict:
+    return queries.answer(lab, {"ask": "session", "session": session})

@@ -21,6 +21,10 @@ from clusterlab.runtime.messaging import mailbox
 from tests.support.server.fake_clock import FakeClock
 
 TASK = "fix-a-service"
+SELECTOR = "kubectl -n {ns} set selector service {app} app={app}"
+DELETE = "kubectl -n {ns} delete service {app}"
+PORT = """kubectl -n {ns} patch service {app} -p '{{"spec":{{"ports":[{{"port":{port},"targetPort":80}}]}}}}'"""
+"""`SELECTOR` and `PORT` each fix one fault of the task fix-a-service."""
 
 
 def run_jobs(queue: str, until: Callable[[], object] = lambda: False) -> int:

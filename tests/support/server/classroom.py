@@ -1,5 +1,7 @@
 """A class without browsers: its instructor, learners, and the host of its labs, moved by hand."""
 
+import csv
+import io
 import itertools
 from typing import Any
 
@@ -15,10 +17,18 @@ from clusterlab.classroom.screens import snapshots
 from clusterlab.content.sheets import registry
 from clusterlab.runtime.host.loop import Host
 from simulation.kernel.reasons import Refused
+from tests.support.server.learner import Learner
 from tests.support.server.sockets import Socket
 
 DEMO = "# scenario: default\n\ncue\n"
 ids = itertools.count()
+QUICK_LESSONS = (
+    "container-or-virtual-machine",
+    "who-repairs-it-at-night",
+    "who-decides-who-works",
+    "graceful-shutdown",
+)
+"""`make test-system` teaches these four, which include a goal that uses time. `make soak` teaches the rest."""
 
 
 def a_browser(language: str = "en") -> Client:
@@ -132,3 +142,48 @@ class Hall:
                 return state
             self.serve(seconds=1.9)
         raise AssertionError("the cue never ends")
+
+
+def is_on(hall, node):
+    return hall.hosted.universe.world.machine(node).is_on
+
+
+def copy_of(hall, browser):
+    """Send a student to their own lab, and return it as its host has it."""
+    address = browser.post(f"/class/{hall.id}/own").url
+    lab_id = address.removeprefix("/lab/").partition("?")[0]
+    if lab_id not in hall.host.labs:
+        hall.host._take(lab_id)
+    hall.host._serve([hall.host.labs[lab_id]])
+    return hall.host.labs[lab_id]
+
+
+def table(hall: Hall) -> dict[str, dict[str, str]]:
+    """Return the CSV's rows by name."""
+    text = hall.browser.get(f"/class/{hall.id}/results.csv").content.decode("utf-8-sig")
+    return {row["name"]: row for row in csv.DictReader(io.StringIO(text))}
+
+
+def results_page(hall: Hall) -> str:
+    return hall.browser.get(f"/class/{hall.id}/results").content.decode()
+
+
+def start_lesson(hall: Hall, name: str) -> Learner:
+    """Join, and open the class's lesson at its task."""
+    learner = Learner()
+    learner.client, learner.host = hall.join(name), hall.host
+    learner.client.post(f"/class/{hall.id}/own")
+    learner.look()
+    while learner.state["phase"] != "do":
+        learner.act("next")
+    return learner
+
+
+def taught(hall: Hall) -> list[str]:
+    """Go through a whole class with the blue button; return the questions that came otherwise."""
+    while (do := hall.state()["next"]["do"]) != "end":
+        if do == "wait":
+            hall.wait()
+        else:
+            assert hall.do("next") == "", hall.state()["cue"]
+    return [each.key for each in hall.room.questions.all() if each.came != each.right]

@@ -6,7 +6,7 @@ from clusterlab.classroom import retention
 from clusterlab.classroom.permissions import LEARNER
 from clusterlab.content.sheets import limits
 from clusterlab.runtime.models import Lab
-from tests.support.server.classroom import Hall
+from tests.support.server.classroom import Hall, copy_of, is_on
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 QUIZ = """
@@ -20,20 +20,6 @@ right a
 cue 2
 show The end
 """
-
-
-def is_on(hall, node):
-    return hall.hosted.universe.world.machine(node).is_on
-
-
-def copy_of(hall, browser):
-    """Send a student to their own lab, and return it as its host has it."""
-    address = browser.post(f"/class/{hall.id}/own").url
-    lab_id = address.removeprefix("/lab/").partition("?")[0]
-    if lab_id not in hall.host.labs:
-        hall.host._take(lab_id)
-    hall.host._serve([hall.host.labs[lab_id]])
-    return hall.host.labs[lab_id]
 
 
 def answer_and_reveal(hall, student, choice):

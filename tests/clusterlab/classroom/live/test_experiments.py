@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.clusterlab.classroom.actions.test_live_demos import is_on
-from tests.support.server.classroom import Hall
+from tests.support.server.classroom import Hall, is_on
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 WEB = {"kind": "scale", "namespace": "default", "name": "web"}

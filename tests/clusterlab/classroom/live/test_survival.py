@@ -7,9 +7,8 @@ from clusterlab.classroom.models import LibraryFile
 from clusterlab.classroom.permissions import LEARNER
 from clusterlab.content.sheets.loader import parse_sheet
 from simulation.scenarios.script import ScriptError
-from tests.clusterlab.classroom.actions.test_live_demos import copy_of
 from tests.support.server.candidate import run_jobs
-from tests.support.server.classroom import Hall
+from tests.support.server.classroom import Hall, copy_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 HEADER = "# survival-challenge: survive-any-node\n"

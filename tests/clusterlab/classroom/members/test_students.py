@@ -1,7 +1,5 @@
 """Students in a class: returning on another device, the instructor's visits, and the results."""
 
-import csv
-import io
 import re
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -19,7 +17,7 @@ from clusterlab.classroom.models import Member
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab, Link
-from tests.support.server.classroom import Hall, a_browser
+from tests.support.server.classroom import Hall, a_browser, results_page, start_lesson, table
 from tests.support.server.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -47,27 +45,6 @@ def approve(hall: Hall, **fields: Any) -> str:
 def vote(hall: Hall, browser: Client, choice: str) -> str:
     asked = hall.state()["question"]
     return hall.do("vote", browser, question=asked["id"], round=asked["round"], choice=choice)
-
-
-def table(hall: Hall) -> dict[str, dict[str, str]]:
-    """Return the CSV's rows by name."""
-    text = hall.browser.get(f"/class/{hall.id}/results.csv").content.decode("utf-8-sig")
-    return {row["name"]: row for row in csv.DictReader(io.StringIO(text))}
-
-
-def results_page(hall: Hall) -> str:
-    return hall.browser.get(f"/class/{hall.id}/results").content.decode()
-
-
-def start_lesson(hall: Hall, name: str) -> Learner:
-    """Join, and open the class's lesson at its task."""
-    learner = Learner()
-    learner.client, learner.host = hall.join(name), hall.host
-    learner.client.post(f"/class/{hall.id}/own")
-    learner.look()
-    while learner.state["phase"] != "do":
-        learner.act("next")
-    return learner
 
 
 def watch_task(learner: Learner) -> None:

@@ -16,7 +16,7 @@ from clusterlab.content.sheets.loader import parse_sheet
 from clusterlab.jobs import worker
 from clusterlab.jobs.models import HEAVY, Job
 from simulation.kernel.reasons import Refused
-from tests.clusterlab.classroom.test_classroom import QUICK_LESSONS
+from tests.support.server.classroom import QUICK_LESSONS
 
 CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: mine\n"
 QUESTION = "ask Who?\nanswer a Me\nanswer b You"

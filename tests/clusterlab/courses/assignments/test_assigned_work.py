@@ -19,43 +19,17 @@ from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.practice import upkeep
 from clusterlab.practice.models import FAILED, PENDING, Attempt, AttemptTask
 from clusterlab.runtime.models import Link
-from tests.clusterlab.practice.test_grading import DELETE, PORT, SELECTOR
-from tests.support.server.candidate import TASK, Candidate, run_jobs, stay_up
-from tests.support.server.courses import assign, enroll, new_course, staff_client
+from tests.support.server.assignments import DAY_S, OTHER, Learner
+from tests.support.server.candidate import (
+    DELETE,
+    TASK,
+    Candidate,
+    run_jobs,
+    stay_up,
+)
+from tests.support.server.courses import staff_client
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-DAY_S = 86_400
-OTHER = "deploy-an-app"
-
-
-class Learner(Candidate):
-    """A student with one assignment, which is due in a day."""
-
-    def __init__(self, **fields) -> None:
-        course = new_course()
-        self.student, self.client = enroll(course)
-        self.assignment = assign(course, due_in_days=1, **fields)
-        self.page = f"/courses/{course.id}/assignments/{self.assignment.pk}"
-
-    def press_start(self, task=TASK):
-        return self.client.post(f"{self.page}/start", {"task": task})
-
-    def start(self, task=TASK) -> "Learner":
-        response = self.press_start(task)
-        assert response.status_code == 302, response.content
-        self.id, self.number = response["Location"].split("/")[3], 1
-        self.url = f"/tasks/attempts/{self.id}"
-        return self
-
-    def solve(self) -> None:
-        self.open().run(SELECTOR, PORT)
-
-    def read(self, path) -> str:
-        return self.client.get(path).text
-
-    @property
-    def grade(self) -> scoring.Grade:
-        return scoring.load_grade(self.student, self.assignment)
 
 
 @pytest.mark.parametrize("status", [PENDING, FAILED])

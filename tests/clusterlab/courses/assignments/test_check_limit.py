@@ -10,12 +10,17 @@ from clusterlab.courses.models import TASKS, Adjustment
 from clusterlab.labs.protocol import build_host_message
 from clusterlab.practice.check_limit import has_limit
 from clusterlab.runtime.models import Link
-from tests.clusterlab.courses.assignments.test_assigned_work import DAY_S, OTHER, Learner
-from tests.clusterlab.courses.assignments.test_rules import form_for, saved_rules, staff_pages
-from tests.clusterlab.labs.test_consumer import first_answer
-from tests.clusterlab.practice.test_grading import DELETE, PORT, SELECTOR
-from tests.support.server.candidate import TASK, run_jobs
+from tests.support.server.assignments import (
+    DAY_S,
+    OTHER,
+    Learner,
+    form_for,
+    saved_rules,
+    staff_pages,
+)
+from tests.support.server.candidate import DELETE, PORT, SELECTOR, TASK, run_jobs
 from tests.support.server.courses import enroll
+from tests.support.server.lab_sockets import first_answer
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -4,49 +4,16 @@ import pytest
 from asgiref.sync import async_to_sync, sync_to_async
 from django.test import Client
 
-from clusterlab.accounts import visitors
 from clusterlab.asgi import application
 from clusterlab.courses import limits
-from clusterlab.courses.assignments.rules import DEFAULT_RULES
-from clusterlab.courses.models import EXAM, AssignedAttempt
+from clusterlab.courses.models import AssignedAttempt
 from clusterlab.practice.models import Attempt
-from tests.clusterlab.courses.assignments.test_assigned_work import Learner
+from tests.support.server.assignments import Examinee
 from tests.support.server.candidate import stay_up
-from tests.support.server.courses import enroll, staff_client
+from tests.support.server.courses import enroll
 from tests.support.server.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
-
-
-class Examinee(Learner):
-    def __init__(self, **fields):
-        super().__init__(kind=EXAM, **{"minutes": 30} | DEFAULT_RULES[EXAM] | fields)
-        self.course = self.student.course
-        self.staff = staff_client(self.course)
-        self.exam_url = f"{self.course.url}/assignments/{self.assignment.pk}"
-
-    def enter(self, browser=None, **form):
-        return (browser or self.client).post(f"{self.page}/start", form)
-
-    def with_link(self):
-        browser = Client()
-        browser.post(f"/signin/{self.student.secret}")
-        return browser
-
-    def with_transfer_code(self):
-        browser = Client()
-        code = visitors.create_transfer_code(self.client.cookies[visitors.COOKIE].value)
-        browser.post("/course/enter", {"code": code})
-        return browser
-
-    def after_signing_out(self):
-        browser = Client()
-        browser.cookies["csrftoken"] = self.client.cookies["csrftoken"].value
-        browser.post(f"/signin/{self.student.secret}")
-        return browser
-
-    def live_page(self):
-        return self.staff.get(f"{self.exam_url}/live").text
 
 
 def test_someone_who_joins_under_a_nickname_has_to_be_admitted():

@@ -10,7 +10,7 @@ from clusterlab.courses.lifecycle.creation import copy_course
 from clusterlab.courses.models import ASSISTANT, EXAM
 from clusterlab.practice import limits, selection
 from clusterlab.practice.models import GRADED
-from tests.clusterlab.courses.assignments.test_assigned_work import OTHER, Learner
+from tests.support.server.assignments import OTHER, Learner
 from tests.support.server.candidate import TASK, run_jobs
 from tests.support.server.courses import assign, enroll, new_course, staff_client
 

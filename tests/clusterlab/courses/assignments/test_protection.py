@@ -21,23 +21,19 @@ from clusterlab.courses.models import EXAM, FOR_GRADE, FOR_PRACTICE, TASKS, Assi
 from clusterlab.lessons import solutions
 from clusterlab.practice import attempts, task_labs
 from simulation.lab.commands.terminal import Kubectl
-from tests.clusterlab.courses.assignments.test_assigned_work import (
+from tests.support.server.assignments import (
     DAY_S,
     OTHER,
-    PORT,
-    SELECTOR,
     Learner,
-)
-from tests.clusterlab.courses.assignments.test_rules import (
     form_for,
     saved_rules,
     sees_solution,
     staff_pages,
 )
-from tests.clusterlab.labs.test_consumer import first_answer
-from tests.support.server.candidate import TASK, Candidate, run_jobs
+from tests.support.server.candidate import PORT, SELECTOR, TASK, Candidate, run_jobs
 from tests.support.server.courses import enroll, new_course, staff_client
 from tests.support.server.fake_clock import FakeClock
+from tests.support.server.lab_sockets import first_answer
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ANSWERS = re.compile(b"set selector service|Fix the selector first|Which port do the containers")

@@ -5,7 +5,6 @@ from datetime import timedelta
 
 import pytest
 from django.db import connection
-from django.forms import model_to_dict
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
@@ -22,32 +21,23 @@ from clusterlab.lessons.runs.task_outcomes import CHALLENGE, REVEALED
 from clusterlab.lessons.solutions import why_withheld
 from clusterlab.practice import limits as practice_limits
 from clusterlab.practice.models import FAILED
-from tests.clusterlab.courses.assignments.test_assigned_work import DAY_S, OTHER, Learner
-from tests.clusterlab.courses.grades.test_lesson_rules import Term
-from tests.clusterlab.courses.test_plan import Planner
 from tests.support.server import learner as lessons
+from tests.support.server.assignments import (
+    DAY_S,
+    OTHER,
+    Learner,
+    Planner,
+    Term,
+    form_for,
+    saved_rules,
+    sees_solution,
+    staff_pages,
+)
 from tests.support.server.candidate import TASK, Candidate, run_jobs
 from tests.support.server.courses import assign, new_course, staff_client
 from tests.support.server.lesson_copies import edit
 
 pytestmark = pytest.mark.django_db(transaction=True)
-
-
-def form_for(kind, instance=None, **fields):
-    data = {"kind": kind, "tasks": [TASK], "lessons": [lessons.LESSON], **fields}
-    return AssignmentForm(
-        data, course=instance.course if instance else new_course(), instance=instance
-    )
-
-
-def saved_rules(form):
-    assert form.is_valid(), form.errors
-    return {name: value for name, value in model_to_dict(form.save(), ALL_RULES).items() if value}
-
-
-def sees_solution(candidate):
-    candidate.act("submit")
-    return '<pre class="command">' in candidate.client.get(f"{candidate.url}/results").text
 
 
 def challenge_solution(browser=None, lesson=lessons.LESSON):
@@ -57,11 +47,6 @@ def challenge_solution(browser=None, lesson=lessons.LESSON):
     learner.look()
     learner.act("solution")
     return learner.state["challenge"]["solution"]
-
-
-def staff_pages(student, assignment):
-    staff, url = staff_client(student.course), student.course.url
-    return staff.get(url).text, staff.get(f"{url}/grades/{student.pk}/{assignment.pk}").text
 
 
 @pytest.mark.parametrize("kind", DEFAULT_RULES)

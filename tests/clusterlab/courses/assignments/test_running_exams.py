@@ -16,10 +16,8 @@ from clusterlab.practice import attempts
 from clusterlab.practice.models import DRILL, Attempt
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
-from tests.clusterlab.courses.assignments.test_assigned_work import OTHER
-from tests.clusterlab.courses.assignments.test_exam_entry import Examinee
-from tests.clusterlab.practice.test_grading import PORT, SELECTOR
-from tests.support.server.candidate import TASK, run_jobs, stay_up
+from tests.support.server.assignments import OTHER, Examinee
+from tests.support.server.candidate import PORT, SELECTOR, TASK, run_jobs, stay_up
 from tests.support.server.courses import assign
 from tests.support.server.fake_clock import FakeClock
 from tests.support.server.html_forms import read_forms

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from clusterlab.courses.models import LESSONS, TASKS
-from tests.clusterlab.courses.assignments.test_assigned_work import Learner
+from tests.support.server.assignments import Learner
 from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

@@ -9,56 +9,14 @@ from msgspec.structs import replace
 from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.registry import all_lessons, find_edition
 from clusterlab.courses import dates
-from clusterlab.courses.assignments.forms import AssignmentForm
-from clusterlab.courses.grades import lesson_credit, lesson_rules, scoring
+from clusterlab.courses.grades import lesson_credit, lesson_rules
 from clusterlab.courses.lifecycle.creation import copy_course
-from clusterlab.courses.models import LESSONS, LessonRecord
-from clusterlab.lessons.models import Run
+from clusterlab.courses.models import LessonRecord
 from clusterlab.lessons.runs.task_outcomes import CHALLENGE
-from tests.support.server.courses import assign, enroll, new_course, staff_client
+from tests.support.server.assignments import Term
 from tests.support.server.learner import LESSON
 
 pytestmark = pytest.mark.django_db
-
-
-class Term:
-    """A student whose lesson was assigned twice: before and after it got its challenge."""
-
-    def __init__(self):
-        self.course = new_course()
-        self.student, self.client = enroll(self.course)
-        self.old, self.new = assign(self.course, LESSONS, [LESSON]), self.submit_form()
-
-    def submit_form(self, instance=None):
-        form = AssignmentForm(
-            {"kind": LESSONS, "lessons": [LESSON]}, course=self.course, instance=instance
-        )
-        assert form.is_valid(), form.errors
-        return form.save()
-
-    def work(self, outcomes, is_finished=True, **fields):
-        fields["task_outcomes"] = {
-            key: [each, dates.now().timestamp()] for key, each in outcomes.items()
-        }
-        fields["done_at"] = dates.now() if is_finished else None
-        Run.objects.update_or_create(person=self.student.person, lesson=LESSON, defaults=fields)
-
-    def notices(self):
-        return self.client.get(f"/lesson/{LESSON}/credit").json()["notices"]
-
-    def counts(self):
-        """Return whether the lesson counts for each assignment, after checking that every page agrees."""
-        staff = staff_client(self.course)
-        for assignment, notice in zip((self.old, self.new), self.notices(), strict=True):
-            grade = scoring.load_grade(self.student, assignment)
-            review = staff.get(f"{self.course.url}/grades/{self.student.pk}/{assignment.pk}")
-            assert {
-                grade.points == assignment.points,
-                scoring.last_worked_at(self.student, assignment, grade) is not None,
-                "✓ Completed" in self.client.get(notice["href"]).text,
-                "✓</span> Completed" in review.text,
-            } == {notice["counts"]}
-        return [notice["counts"] for notice in self.notices()]
 
 
 @pytest.mark.parametrize(

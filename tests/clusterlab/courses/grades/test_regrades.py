@@ -4,7 +4,7 @@ import pytest
 
 from clusterlab.authoring.models import AuthoredTask
 from clusterlab.courses.models import Change
-from tests.clusterlab.courses.assignments.test_assigned_work import Learner
+from tests.support.server.assignments import Learner
 from tests.support.server.author import DEFINITION, TEXT, Author
 from tests.support.server.candidate import run_jobs
 from tests.support.server.courses import assign, staff_client

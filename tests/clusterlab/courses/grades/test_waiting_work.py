@@ -5,7 +5,7 @@ import pytest
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import EXAM, Adjustment, Submission
 from clusterlab.practice.models import FAILED, AttemptTask
-from tests.clusterlab.courses.assignments.test_assigned_work import DAY_S, OTHER, Learner
+from tests.support.server.assignments import DAY_S, OTHER, Learner
 from tests.support.server.candidate import TASK, run_jobs
 from tests.support.server.courses import assign, enroll, staff_client
 from tests.support.server.fake_clock import FakeClock

@@ -3,8 +3,7 @@
 import pytest
 
 from clusterlab.courses.roster.entries import read_roster
-from tests.clusterlab.courses.roster.test_roster_files import CANVAS, problems, students
-from tests.clusterlab.courses.roster.test_roster_import import Importer
+from tests.support.server.rosters import CANVAS, Importer, problems, students
 
 pytestmark = pytest.mark.django_db
 ANA = ("Ana", "7", "a@b.edu")

@@ -10,8 +10,7 @@ import pytest
 
 from clusterlab.courses import limits
 from clusterlab.courses.roster.number_formats import format_number
-from tests.clusterlab.courses.roster.test_roster_import import Importer
-from tests.clusterlab.courses.roster.test_workbooks import choose, upload
+from tests.support.server.rosters import Importer, choose, upload
 
 pytestmark = pytest.mark.django_db
 OPEN_DOCUMENT = "urn:oasis:names:tc:opendocument:xmlns"

@@ -9,8 +9,8 @@ from clusterlab.courses import dates, limits
 from clusterlab.courses.lifecycle import merge, removal, retention
 from clusterlab.courses.models import Student
 from clusterlab.courses.roster.import_records import ImportedRow
-from tests.clusterlab.courses.roster.test_roster_import import Importer
 from tests.support.server.courses import assign, enroll
+from tests.support.server.rosters import Importer
 
 pytestmark = pytest.mark.django_db
 

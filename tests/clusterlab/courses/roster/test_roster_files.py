@@ -5,22 +5,7 @@ from django.core.exceptions import ValidationError
 
 from clusterlab.courses.roster.csv_file import decode
 from clusterlab.courses.roster.entries import read_roster
-
-CANVAS = """Student,ID,SIS User ID,SIS Login ID,Section,Quiz 1 (2010509),Current Score
-,,,,,Manual Posting,
-    Points Possible,,,,,10.00,(read only)
-"01, Student",11,00123,s1@example.edu,Section A,9,90
-"학, 생둘",12,,login2,Section B,,
-"Student, Test",14,,3f0c9a,Section A,,
-"""
-
-
-def students(text):
-    return [(e.name, e.school_id, e.email) for e in read_roster(text).entries if not e.problem]
-
-
-def problems(text):
-    return {each.row: each.problem for each in read_roster(text).entries if each.problem}
+from tests.support.server.rosters import CANVAS, problems, students
 
 
 @pytest.mark.parametrize("separator", [",", ";", "\t"])

@@ -9,29 +9,10 @@ from clusterlab.courses.roster import importer
 from clusterlab.courses.roster.entries import read_roster
 from clusterlab.labs import limits as web_limits
 from tests.clusterlab.labs.test_request_bodies import asked
-from tests.support.server.courses import enroll, new_course, staff_client
+from tests.support.server.courses import enroll
+from tests.support.server.rosters import Importer
 
 pytestmark = pytest.mark.django_db
-
-
-class Importer:
-    def __init__(self):
-        self.course = new_course()
-        self.client, self.url = staff_client(self.course), f"{self.course.url}/people/import"
-
-    def preview(self, text):
-        return self.client.post(self.url, {"file": SimpleUploadedFile("a.csv", text.encode())})
-
-    def confirm(self, preview):
-        return self.client.post(self.url, {"entries": preview.context["entries"]})
-
-    def run(self, text):
-        preview = self.preview(text)
-        self.confirm(preview)
-        return {step.entry.row: step.problem or step.outcome for step in preview.context["steps"]}
-
-    def roster(self):
-        return list(self.course.students.values_list("name", "school_id", "email"))
 
 
 @pytest.fixture

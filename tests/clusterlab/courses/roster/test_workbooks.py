@@ -6,13 +6,12 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 
 from clusterlab.courses import limits
 from clusterlab.courses.models import Student
 from clusterlab.courses.roster.forms import StudentForm
 from clusterlab.courses.roster.student_ids import unformat
-from tests.clusterlab.courses.roster.test_roster_import import Importer
+from tests.support.server.rosters import Importer, choose, upload
 
 pytestmark = pytest.mark.django_db
 RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
@@ -53,19 +52,6 @@ def xlsx(**sheets):
 @pytest.fixture
 def site():
     return Importer()
-
-
-def upload(site, content):
-    return site.client.post(site.url, {"file": SimpleUploadedFile("roster", content)})
-
-
-def choose(site, preview, **choices):
-    form = preview.context["form"]
-    shown = preview.context["columns"].initial | {
-        "source": form.source(),
-        "shown_sheet": form.sheet,
-    }
-    return site.client.post(site.url, shown | choices)
 
 
 def test_an_xls_file_keeps_numbers_and_leading_zeros(site):

@@ -14,10 +14,11 @@ from clusterlab.courses import change_log, dates
 from clusterlab.courses.lifecycle import removal
 from clusterlab.courses.models import AssignedAttempt, Meeting, Student
 from clusterlab.lessons.models import Run
-from clusterlab.practice.models import EXAM, PRACTICE, Attempt
+from clusterlab.practice.models import EXAM, Attempt
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage.retention import delete_stale_labs
+from tests.support.server.assignments import new_attempt
 from tests.support.server.classroom import DEMO
 from tests.support.server.courses import assign, enroll, new_course, staff_client
 
@@ -33,14 +34,6 @@ def course():
     Question.objects.create(room=room, key="own-1", words={})
     Meeting.objects.create(course=course, room=room, title="Week 1")
     return course
-
-
-def new_attempt(person, command):
-    link, attempt = open_lab(), Attempt.objects.create(person=person, mode=PRACTICE)
-    attempt.tasks.create(
-        number=1, variant={}, max_points=4, link=link, lab=link.lab, commands=[{"line": command}]
-    )
-    return attempt
 
 
 def busy_student(course, mark):

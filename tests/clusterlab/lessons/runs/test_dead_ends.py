@@ -7,8 +7,8 @@ from django.test.utils import CaptureQueriesContext
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import job_queue
 from tests.support.server.learner import Learner
+from tests.support.server.lesson_steps import at_task
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -17,18 +17,6 @@ DELETE_POD = "kubectl delete pod -l app=tickets --wait=false"
 CORDON_ALL = "kubectl cordon worker-1 worker-2 worker-3 worker-4"
 STALL_ROLLOUT = """kubectl patch deployment web -p '{"spec":{"minReadySeconds":500}}'"""
 CONNECT = "kubectl set env deployment/web --from=configmap/sale"
-
-
-def at_task(lesson: str, step: str) -> Learner:
-    """Return a learner at a step's task, in a lab where the earlier steps were solved."""
-    learner = Learner(lesson)
-    learner.begin()
-    run = Run.objects.get()
-    run.step, run.phase = step, "do"
-    job_queue.request(run, job_queue.REBUILD)
-    run.save()
-    learner.work()
-    return learner
 
 
 def start_wait(learner: Learner, *lines: str) -> None:

@@ -8,8 +8,8 @@ from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import actions
 from clusterlab.runtime.storage import archive
-from tests.clusterlab.lessons.runs.test_dead_ends import at_task
 from tests.support.server.learner import Learner
+from tests.support.server.lesson_steps import at_task
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

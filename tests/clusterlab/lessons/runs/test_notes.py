@@ -8,8 +8,8 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, notes
-from tests.clusterlab.lessons.runs.test_dead_ends import at_task
 from tests.support.server.learner import Learner
+from tests.support.server.lesson_steps import at_task
 
 DEPLOYMENTS, IMAGES = "you-only-say-how-many", "build-once-run-anywhere"
 

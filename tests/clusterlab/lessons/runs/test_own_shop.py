@@ -6,8 +6,8 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import own_shop
 from simulation.lab.setup.school_images import without_school_images
 from simulation.scenarios.runner import Runner
-from tests.clusterlab.lessons.runs.test_project import BAKERY, solve_until
 from tests.support.server.learner import Learner
+from tests.support.server.lesson_steps import BAKERY, solve_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

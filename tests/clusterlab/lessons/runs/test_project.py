@@ -23,17 +23,9 @@ from simulation.scenarios.player import CREATED_AT, Player
 from simulation.scenarios.runner import Runner
 from simulation.scenarios.script import parse_script
 from tests.support.server.learner import Learner
+from tests.support.server.lesson_steps import BAKERY, solve_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-
-TURNS_MAX = 200
-BAKERY = """from flask import Flask
-app = Flask(__name__)
-@app.route("/")
-def home():
-    return "<h1>Café & bakery</h1>"
-app.run(host="0.0.0.0", port=8080)
-"""
 
 
 def start_project(source: str = "", language: str = "en") -> Learner:
@@ -53,17 +45,6 @@ def finish(learner: Learner) -> None:
         step="your-turn", phase="simplified"
     )
     learner.act("next", at="your-turn/simplified")
-
-
-def solve_until(learner: Learner, position: str) -> None:
-    for _ in range(TURNS_MAX):
-        if learner.state["at"] == position:
-            return
-        if learner.state["phase"] == "do" and not learner.state["skipping"]:
-            learner.act("skip")
-        learner.serve(seconds=1.9)
-        learner.act("next")
-    raise AssertionError(f"{learner.state['at']} never ends")
 
 
 def test_the_project_follows_lesson_12_without_being_a_lesson() -> None:

@@ -15,7 +15,7 @@ from simulation.kube.api.registry.write_budget import TOO_COSTLY
 from simulation.kube.api.schema import cel_rules, structural
 from simulation.kube.store.writes import Patch, Write
 from simulation.lab.lab import Lab
-from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
+from tests.support.engine.custom_resources import CRD, applied, cron_tab
 from tests.support.engine.terminals import a_lab, typed
 
 OVER_LIMIT = "no further validation rules will be run due to call cost exceeds limit for"

@@ -1,19 +1,11 @@
 """What a lab may hold is bounded, and the refusal is in the API's own words."""
 
 import pytest
-import yaml
 
 from simulation.kernel.units import MINUTE
 from simulation.lab import commands
-from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
-from simulation.scenarios.catalogue import content_of
-from tests.support.engine.terminals import open_lab, typed
-
-
-def lab(**scenario: object) -> Lab:
-    content = yaml.safe_load(content_of("default")) | scenario
-    return open_lab(Genesis(7, "default", yaml.safe_dump(content), 1_790_000_000))
+from tests.support.engine.terminals import lab, typed
 
 
 def pods(lab: Lab, namespace: str) -> int:

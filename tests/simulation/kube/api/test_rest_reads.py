@@ -12,9 +12,8 @@ from simulation.kernel.units import SECOND
 from simulation.kube.api.rbac.users import user_named
 from simulation.kube.api.rest.discovery import AGGREGATED, AGGREGATED_TYPE
 from simulation.lab.lab import Lab
-from tests.simulation.kubectl.cmd.test_raw import with_cp_1_alone
-from tests.simulation.terminal.sessions.test_quorum import do
 from tests.support.engine.api_client import ApiClient, build_request
+from tests.support.engine.quorum import do, with_cp_1_alone
 from tests.support.engine.terminals import a_lab, typed
 
 PODS = "/api/v1/namespaces/default/pods"

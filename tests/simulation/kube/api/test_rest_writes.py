@@ -9,8 +9,8 @@ from simulation.kube.api.registry import create
 from simulation.kube.api.rest.messages import ApiResponse
 from simulation.kube.store.writes import Requester
 from simulation.lab.commands.api import serve_request
-from tests.simulation.terminal.sessions.test_quorum import without_a_quorum
 from tests.support.engine.api_client import ApiClient, build_request
+from tests.support.engine.quorum import without_a_quorum
 from tests.support.engine.terminals import a_lab, typed
 
 CORE = "/api/v1/namespaces/default"

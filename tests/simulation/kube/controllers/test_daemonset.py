@@ -22,7 +22,6 @@ from simulation.kube.objects.workload import (
 from simulation.kube.rules.names import pod_template_hash
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.simulation.kube.api.test_lab_quota import lab
 from tests.support.engine.builders import (
     LABELS,
     a_node,
@@ -31,7 +30,7 @@ from tests.support.engine.builders import (
     summary,
     visit,
 )
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, lab, typed
 
 replace = msgspec.structs.replace
 

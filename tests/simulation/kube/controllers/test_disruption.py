@@ -17,8 +17,8 @@ from simulation.kube.objects.policy import (
 from simulation.kube.store.writes import Refused
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
-from tests.laws.test_lab_laws import opened
 from tests.support.engine.builders import LABELS, a_pod, a_replicaset, a_view, visit
+from tests.support.engine.journals import opened
 
 
 def a_budget(**spec: Any) -> PodDisruptionBudget:

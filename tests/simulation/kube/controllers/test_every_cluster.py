@@ -7,8 +7,7 @@ from simulation.kube.objects.service import EndpointSlice, Ingress
 from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.simulation.kube.api.test_lab_quota import lab
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, lab, typed
 
 GATED = """
 apiVersion: v1

@@ -8,7 +8,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.rules.zones import ZoneState
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 UNREACHABLE = "node.kubernetes.io/unreachable"
 

@@ -6,7 +6,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube import controllers
 from simulation.kube.controllers.framework.predicates import WatchFilter
 from simulation.kube.store.store import Change
-from tests.laws.test_lab_laws import opened, play
+from tests.support.engine.journals import opened, play
 
 DEEDS = (
     "kubectl run alone --image=nginx",

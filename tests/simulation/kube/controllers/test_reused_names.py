@@ -6,7 +6,7 @@ from simulation.kernel.units import MINUTE
 from simulation.lab import queries
 from simulation.lab.lab import Lab
 from tests.fuzz.races import manifests
-from tests.simulation.kube.controllers.test_garbage_collector import reference, run, set_owners
+from tests.support.engine.owners import reference, run, set_owners
 from tests.support.engine.terminals import a_lab, typed
 
 CLAIM = "pvc demo-0-scratch-disk"

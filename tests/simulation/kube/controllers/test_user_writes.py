@@ -6,8 +6,8 @@ import pytest
 
 from simulation.kernel.units import MINUTE
 from simulation.lab import commands
-from tests.simulation.kube.controllers.test_garbage_collector import run
-from tests.simulation.kube.scheduler.test_claims import apply
+from tests.support.engine.owners import run
+from tests.support.engine.pods import apply
 from tests.support.engine.terminals import a_lab, typed
 
 

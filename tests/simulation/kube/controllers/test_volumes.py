@@ -8,7 +8,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.rules import volumes
 from simulation.lab.lab import Lab
-from tests.simulation.kube.scheduler.test_claims import apply, claiming, with_claim
+from tests.support.engine.pods import apply, claiming, with_claim
 from tests.support.engine.terminals import a_lab, typed
 
 

@@ -6,7 +6,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import SECOND
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 from tests.support.engine.terminals import typed
 
 SCALE = ("kubectl", "scale", "deployment", "web", "--replicas=5")

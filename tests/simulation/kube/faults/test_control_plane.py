@@ -7,7 +7,7 @@ from simulation.kube.faults.control_plane import PROCESSES
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.lab.lab import Lab, RefusedCommand
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 
 def do(lab: Lab, wait: int = 0, **command: object) -> str:

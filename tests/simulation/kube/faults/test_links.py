@@ -5,8 +5,8 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.raft.roles import Role
-from tests.laws.test_lab_laws import opened
-from tests.simulation.kube.faults.test_power import do
+from tests.support.engine.journals import opened
+from tests.support.engine.terminals import do
 
 
 def leader_of(lab: Lab) -> str:

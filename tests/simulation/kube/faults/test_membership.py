@@ -7,7 +7,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.projection.frame import FrameFolder
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 
 def do(lab: Lab, wait: int = 90, **command: object) -> str:

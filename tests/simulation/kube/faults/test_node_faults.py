@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 WORKERS = [f"worker-{number}" for number in range(1, 5)]
 NODES = st.sampled_from(["cp-1", "cp-2", *WORKERS])

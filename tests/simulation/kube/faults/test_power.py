@@ -5,15 +5,10 @@ import pytest
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
 from simulation.kube.limits import MACHINES_REMEMBERED_MAX
-from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.projection.fault_clocks import clocks_row
-from tests.laws.test_lab_laws import opened
-
-
-def do(lab: Lab, **command: object) -> Applied | RefusedCommand:
-    """Submit a command."""
-    return lab.submit(commands.parse(dict(command)), "id", "somebody")
+from tests.support.engine.journals import opened
+from tests.support.engine.terminals import do
 
 
 @pytest.mark.parametrize("machine", ["cp-1", "worker-1"])

@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.simulation.kube.kubelet.test_well_known import a_pod
-from tests.simulation.kube.scheduler.test_claims import apply
+from tests.support.engine.pods import a_pod, apply
 from tests.support.engine.terminals import a_lab, typed
 
 MOUNTED = {"volumeMounts": [{"name": "cache", "mountPath": "/cache"}]}

@@ -18,7 +18,7 @@ from simulation.kube.kubelet.pod_state import KubeletState
 from simulation.kube.objects.pod import Toleration
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 from tests.support.engine.small_world import a_pod
 
 

@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
-from tests.simulation.kube.scheduler.test_claims import apply, pod_of, with_claim
+from tests.support.engine.pods import apply, pod_of, with_claim
 from tests.support.engine.terminals import a_lab, typed
 
 

@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.simulation.kube.kubelet.test_scripts import pod, sh
-from tests.simulation.kube.scheduler.test_claims import apply
+from tests.support.engine.pods import apply, pod, sh
 from tests.support.engine.terminals import a_lab, typed
 
 DATA = "/var/lib/postgresql/data"

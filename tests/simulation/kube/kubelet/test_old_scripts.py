@@ -4,8 +4,7 @@ from msgspec import UNSET
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kube.kubelet.test_scripts import EMPTY_DIR, SHARED, pod, sh, status
-from tests.simulation.kube.scheduler.test_claims import apply
+from tests.support.engine.pods import EMPTY_DIR, SHARED, apply, pod, sh, status
 from tests.support.engine.terminals import a_lab, typed
 
 

@@ -2,24 +2,11 @@
 
 import pytest
 
-from tests.simulation.kube.kubelet.test_well_known import a_pod
-from tests.simulation.kube.scheduler.test_claims import apply
+from tests.support.engine.pods import a_pod, apply, mounted, outcome
 from tests.support.engine.terminals import a_lab, typed
 
 AS_1000 = {"securityContext": {"runAsUser": 1000}}
 NOTHING_LEFT = {"securityContext": {"capabilities": {"drop": ["ALL"]}}}
-
-
-def mounted(source: dict[str, object], *paths: str):
-    """Return the volumes of a pod and the mounts of its container: one volume, at several places."""
-    mounts = [{"name": "v", "mountPath": path} for path in paths]
-    return {"volumes": [{"name": "v", **source}]}, {"volumeMounts": mounts}
-
-
-def outcome(lab) -> tuple[str, str]:
-    """Return the status of the pod and what its container said."""
-    status = typed(lab, "kubectl get pod p --no-headers").stdout.split()[2]
-    return status, typed(lab, "kubectl logs p").stdout
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kube.scheduler.test_claims import apply, pod_of, why
+from tests.support.engine.pods import apply, pod_of, why
 from tests.support.engine.terminals import a_lab, typed
 
 

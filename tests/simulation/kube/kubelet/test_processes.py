@@ -8,7 +8,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.kubelet.connectivity import exec_error, logs_error
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
-from tests.laws.test_lab_laws import opened
+from tests.support.engine.journals import opened
 
 
 def do(lab: Lab, **command: Any) -> None:

@@ -7,14 +7,13 @@ from simulation.kube.kubelet.assumptions import assumptions_of
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.simulation.kube.scheduler.test_claims import apply
+from tests.support.engine.pods import EMPTY_DIR, SHARED, apply, pod, probe, sh, status
 from tests.support.engine.terminals import a_lab, typed
 
 pytestmark = pytest.mark.slow
 
 TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 COUNTER = "i=0; while true; do echo $i >> /v/count; i=$((i+1)); sleep 1; done"
-SHARED = {"volumeMounts": [{"name": "v", "mountPath": "/v"}]}
 HEALTHY_FOR_A_WHILE = "touch /tmp/ok; sleep 30; rm /tmp/ok; sleep 1d"
 HOOK = ["sh", "-c", "echo hooked > /proc/1/fd/1"]
 HTTPS = {"httpGet": {"port": 80, "scheme": "HTTPS"}}
@@ -26,20 +25,6 @@ LABELS = [
         },
     }
 ]
-EMPTY_DIR = [{"name": "v", "emptyDir": {}}]
-
-
-def sh(script, image="busybox", name="c", **fields):
-    return {"name": name, "image": image, "command": ["sh", "-c", script], **fields}
-
-
-def pod(name, *containers, **spec):
-    spec = {"containers": list(containers), **spec}
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec}
-
-
-def probe(*words):
-    return {"readinessProbe": {"exec": {"command": list(words)}, "periodSeconds": 2}}
 
 
 def mounted_script(name, **source):
@@ -107,10 +92,6 @@ def a_lab_with_scripts():
 @pytest.fixture(scope="module")
 def lab():
     return a_lab_with_scripts()
-
-
-def status(lab, name):
-    return " ".join(typed(lab, f"kubectl get pod {name} --no-headers").stdout.split()[1:3])
 
 
 @pytest.mark.parametrize(

@@ -4,9 +4,9 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kube.kubelet import test_well_known
 from tests.simulation.kube.kubelet.test_filesystem import a_pod, restart, run
-from tests.simulation.kube.scheduler.test_claims import apply, pod_of
+from tests.support.engine import pods
+from tests.support.engine.pods import apply, pod_of
 from tests.support.engine.terminals import a_lab, typed
 
 HTML = "/usr/share/nginx/html"
@@ -17,7 +17,7 @@ def served(lab: Lab, path: str = "/", pod: str = "p") -> str:
 
 
 def a_server(lab: Lab, image: str = "nginx", **container: object) -> None:
-    apply(lab, test_well_known.a_pod(image, **container))
+    apply(lab, pods.a_pod(image, **container))
 
 
 @pytest.mark.parametrize(

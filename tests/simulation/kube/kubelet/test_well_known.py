@@ -2,19 +2,8 @@
 
 import pytest
 
-from tests.simulation.kube.scheduler.test_claims import apply
+from tests.support.engine.pods import a_pod, apply
 from tests.support.engine.terminals import a_lab, typed
-
-
-def a_pod(image: str, spec: dict[str, object] | None = None, **container: object):
-    """Return the manifest of a pod of one container."""
-    only = {"name": "c", "image": image, **container}
-    return {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {"name": "p"},
-        "spec": {"containers": [only], **(spec or {})},
-    }
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,7 @@ from simulation.kube.network.hops import NO_RESPONSE, REFUSED, UNRESOLVED_HOST, 
 from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.lab.lab import Lab
-from tests.simulation.kube.faults.test_power import do
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, do, typed
 
 HEADLESS = """\
 apiVersion: v1

@@ -4,8 +4,8 @@ import msgspec
 import pytest
 
 from simulation.lab.lab import Lab
-from tests.simulation.kube.network.test_ingress import CERTIFICATE, KEY
 from tests.support.engine.capacity import Cluster
+from tests.support.engine.ingresses import CERTIFICATE, KEY
 from tests.support.engine.terminals import a_lab, typed
 
 VERSION = "apiVersion: gateway.networking.k8s.io/v1"

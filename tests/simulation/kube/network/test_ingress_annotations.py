@@ -5,7 +5,7 @@ import re
 import pytest
 
 from simulation.lab.lab import Lab
-from tests.simulation.kube.network.test_ingress import an_ingress, made
+from tests.support.engine.ingresses import an_ingress, made
 from tests.support.engine.terminals import a_lab, typed
 
 HTTPBIN = "https://httpbin.org/basic-auth/user/passwd"

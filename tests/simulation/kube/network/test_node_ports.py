@@ -9,8 +9,7 @@ from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.lab.lab import Lab
-from tests.simulation.kube.faults.test_power import do
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, do, typed
 
 PORT = 30500
 WORKERS = {f"worker-{number}": f"10.0.0.{20 + number}" for number in range(1, 5)}

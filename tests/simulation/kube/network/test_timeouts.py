@@ -7,7 +7,7 @@ from simulation.kube.network.hops import Request, Trace
 from simulation.kube.network.trace import trace_from_outside
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
-from tests.simulation.kube.network.test_ingress import an_ingress
+from tests.support.engine.ingresses import an_ingress
 from tests.support.engine.terminals import a_lab, typed
 
 INGRESSES = "---\n".join(

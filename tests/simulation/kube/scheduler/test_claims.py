@@ -1,59 +1,13 @@
 """Pods and their claims: a pod waits for its volumes, and goes where they are."""
 
-import json
-
 from simulation.kernel.units import SECOND
-from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
-from simulation.lab.lab import Applied, Lab
+from simulation.lab.lab import Applied
+from tests.support.engine.pods import apply, claiming, pod_of, why, with_claim
 from tests.support.engine.terminals import a_lab, typed
 
 TAIL = "not found"
 """What the scheduler says when a pod is turned down before its nodes are looked at."""
-
-
-def with_claim(name: str, namespace: str = "default", **spec: object) -> dict[str, object]:
-    """Return the manifest of a claim of one gibibyte."""
-    wanted = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    meta = {"name": name, "namespace": namespace}
-    return {
-        "apiVersion": "v1",
-        "kind": "PersistentVolumeClaim",
-        "metadata": meta,
-        "spec": {**wanted, **spec},
-    }
-
-
-def claiming(*claims: str, name: str = "claiming", **spec: object) -> dict[str, object]:
-    """Return the manifest of a pod with these claims."""
-    volumes = [{"name": each, "persistentVolumeClaim": {"claimName": each}} for each in claims]
-    containers = [{"name": "c", "image": "nginx"}]
-    return {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {"name": name},
-        "spec": {"containers": containers, "volumes": volumes, **spec},
-    }
-
-
-def apply(lab: Lab, *manifests: dict[str, object], wait: int = 15) -> None:
-    """Apply objects and let time pass."""
-    text = json.dumps({"apiVersion": "v1", "kind": "List", "items": list(manifests)})
-    came = typed(lab, "kubectl apply -f m.json", {"m.json": text})
-    assert all(line.startswith("Warning: ") for line in came.stderr.splitlines()), came.text
-    lab.advance(lab.now + wait * SECOND)
-
-
-def pod_of(lab: Lab, name: str = "claiming") -> Pod:
-    """Return a pod."""
-    found = lab.world.store.get(Pod, f"default/{name}")
-    assert found is not None
-    return found
-
-
-def why(lab: Lab, name: str = "claiming") -> str:
-    """Return why a pod has no node."""
-    return next(each.message for each in pod_of(lab, name).status.conditions if each.message)
 
 
 def test_a_pod_waits_for_the_claim_that_it_names():

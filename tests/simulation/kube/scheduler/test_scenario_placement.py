@@ -4,7 +4,7 @@ import yaml
 
 from simulation.kube.objects.pod import Pod
 from simulation.scenarios.catalogue import content_of
-from tests.simulation.kube.api.test_lab_quota import lab
+from tests.support.engine.terminals import lab
 
 STATEFUL_SET = """
 ---

@@ -6,8 +6,8 @@ from simulation.kubectl.cli import flags
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.verbs import GLOBAL_FLAGS, VERBS
 from tests.simulation.kubectl.test_lines import LINES
-from tests.simulation.terminal.sessions.test_quorum import without_a_quorum
 from tests.support.engine.lines_files import FILES
+from tests.support.engine.quorum import without_a_quorum
 from tests.support.engine.terminals import a_lab, typed
 
 READ_BY = """

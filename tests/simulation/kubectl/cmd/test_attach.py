@@ -4,11 +4,9 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Pod
-from simulation.lab import commands, queries
-from simulation.lab.lab import Lab
+from simulation.lab import commands
 from simulation.lab.terminal_input import handle_line
-from simulation.terminal import pipelines
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, read_session, start_session, typed
 
 LOAD = (
     "kubectl run -i --tty load-generator --rm --image=busybox:1.28 --restart=Never -- "
@@ -16,24 +14,14 @@ LOAD = (
 )
 
 
-def begun(lab: Lab, line: str) -> str:
-    given = {"do": "kubectl", "argv": pipelines.split_line(line)}
-    lab.submit(commands.parse(given), "attached", "tester")
-    return "attached"
-
-
-def told(lab: Lab, session: str) -> dict:
-    return queries.answer(lab, {"ask": "session", "session": session})
-
-
 @pytest.mark.slow
 def test_a_load_generator_runs_until_ctrl_c_and_leaves_nothing():
     lab = a_lab()
     typed(lab, "kubectl apply -f https://k8s.io/examples/application/php-apache.yaml")
     lab.advance(lab.now + 20 * SECOND)
-    session = begun(lab, LOAD)
+    session = start_session(lab, LOAD)
     lab.advance(lab.now + 10 * SECOND)
-    running = told(lab, session)
+    running = read_session(lab, session)
 
     texts = [line["text"] for line in running["lines"]]
     assert texts[1] == "If you don't see a command prompt, try pressing enter."
@@ -43,7 +31,7 @@ def test_a_load_generator_runs_until_ctrl_c_and_leaves_nothing():
 
     lab.submit(commands.parse({"do": "cancel", "session": session}), "stop", "tester")
     lab.advance(lab.now + 4 * SECOND)
-    ended = told(lab, session)
+    ended = read_session(lab, session)
     assert [line["text"] for line in ended["lines"]][-3:] == [
         "^C",
         'pod "load-generator" deleted from default namespace',
@@ -73,17 +61,17 @@ def test_a_program_that_ends_is_shown_and_its_pod_is_kept_without_rm():
 )
 def test_lines_are_typed_into_a_shell_until_it_is_left(line: str):
     lab = a_lab()
-    session = begun(lab, line)
-    assert told(lab, session)["enters"] is None
+    session = start_session(lab, line)
+    assert read_session(lab, session)["enters"] is None
     lab.advance(lab.now + 30 * SECOND)
 
-    inside = told(lab, session)["enters"]["argv"]
+    inside = read_session(lab, session)["enters"]["argv"]
     said = handle_line(lab, "hostname; echo $((1 + 2))", inside=tuple(inside))
     assert said["stdout"] == "a\n3\n"
 
     lab.submit(commands.parse({"do": "cancel", "session": session}), "stop", "tester")
     lab.advance(lab.now + 40 * SECOND)
-    ended = told(lab, session)
+    ended = read_session(lab, session)
     assert ended["done"]
     assert ended["exit_code"] == 0
     assert ended["lines"][-1]["text"] == 'pod "a" deleted from default namespace'
@@ -114,11 +102,11 @@ def test_a_shell_to_type_into_is_missing_within_a_longer_line():
 
 def test_an_image_that_cannot_be_pulled_is_waited_for_until_ctrl_c():
     lab = a_lab()
-    session = begun(lab, "kubectl run a -it --rm --image=ngnix --restart=Never")
+    session = start_session(lab, "kubectl run a -it --rm --image=ngnix --restart=Never")
     lab.advance(lab.now + 20 * SECOND)
     lab.submit(commands.parse({"do": "cancel", "session": session}), "stop", "tester")
 
-    assert told(lab, session)["done"]
+    assert read_session(lab, session)["done"]
     assert lab.world.store.get(Pod, "default/a") is not None
 
 

@@ -9,8 +9,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.lab.lab import Lab
 from simulation.lab.terminal_input import handle_line
-from tests.simulation.kubectl.cmd.test_attach import begun, told
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, read_session, start_session, typed
 
 
 def a_lab_with(pod: str = "web", *flags: str) -> Lab:
@@ -34,9 +33,9 @@ def test_a_shell_opens_in_a_container_that_shares_the_pods_network_and_a_targets
     lab = a_lab_with()
     typed(lab, "kubectl exec web -- sh -c 'echo hello > /tmp/note'")
 
-    session = begun(lab, "kubectl debug web -it --image=busybox --target=web -c tools")
+    session = start_session(lab, "kubectl debug web -it --image=busybox --target=web -c tools")
     lab.advance(lab.now + 10 * SECOND)
-    inside = tuple(told(lab, session)["enters"]["argv"])
+    inside = tuple(read_session(lab, session)["enters"]["argv"])
 
     assert handle_line(lab, "hostname", inside=inside)["stdout"] == "web\n"
     assert "Welcome to nginx!" in handle_line(lab, "wget -qO- localhost", inside=inside)["stdout"]
@@ -46,7 +45,7 @@ def test_a_shell_opens_in_a_container_that_shares_the_pods_network_and_a_targets
     assert state_of(lab, "tools")["state"].keys() == {"running"}
 
     leave(lab, session)
-    assert told(lab, session)["lines"][-1]["text"] == (
+    assert read_session(lab, session)["lines"][-1]["text"] == (
         "Session ended, the ephemeral container will not be restarted but may be reattached using "
         "'kubectl attach web -c tools -n default -i -t' if it is still running"
     )
@@ -56,7 +55,7 @@ def test_a_shell_opens_in_a_container_that_shares_the_pods_network_and_a_targets
 
 def test_one_can_attach_again_to_a_shell_that_still_runs():
     lab = a_lab_with()
-    begun(lab, "kubectl debug web -it --image=busybox -c tools")
+    start_session(lab, "kubectl debug web -it --image=busybox -c tools")
     lab.advance(lab.now + 10 * SECOND)
 
     lab.submit(
@@ -68,7 +67,7 @@ def test_one_can_attach_again_to_a_shell_that_still_runs():
     )
     lab.advance(lab.now + SECOND)
 
-    assert "tools" in told(lab, "again")["enters"]["argv"]
+    assert "tools" in read_session(lab, "again")["enters"]["argv"]
 
 
 @pytest.mark.slow
@@ -114,11 +113,11 @@ def test_it_ends_with_a_pod_whose_work_is_done():
 
 def test_an_image_that_does_not_exist_is_told_of_until_ctrl_c():
     lab = a_lab_with()
-    session = begun(lab, "kubectl debug web -it --image=busyboxx -c tools")
+    session = start_session(lab, "kubectl debug web -it --image=busyboxx -c tools")
     lab.advance(lab.now + 20 * SECOND)
     leave(lab, session)
 
-    lines = [each["text"] for each in told(lab, session)["lines"]]
+    lines = [each["text"] for each in read_session(lab, session)["lines"]]
     assert lines[0].startswith('Warning: container tools: failed to pull image "busyboxx": ')
     assert lines[1].startswith('Warning: container tools: Back-off pulling image "busyboxx"')
     assert state_of(lab, "tools")["state"]["waiting"]["reason"] == "ImagePullBackOff"
@@ -259,9 +258,9 @@ def test_a_copy_with_other_images_is_otherwise_alike():
 
 
 def inside_node(lab: Lab, node: str, command: str = "") -> tuple[str, ...]:
-    session = begun(lab, f"kubectl debug node/{node} -it --image=busybox {command}".strip())
+    session = start_session(lab, f"kubectl debug node/{node} -it --image=busybox {command}".strip())
     lab.advance(lab.now + 30 * SECOND)
-    return tuple(told(lab, session)["enters"]["argv"])
+    return tuple(read_session(lab, session)["enters"]["argv"])
 
 
 def test_a_pod_beside_a_node_has_its_network_its_processes_and_its_files():

@@ -3,8 +3,7 @@
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.machines.limits import LOG_LINES_KEPT_MAX
-from tests.simulation.kubectl.cmd.test_attach import begun, told
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.terminals import a_lab, read_session, start_session, typed
 
 
 def lab_with(*lines: str):
@@ -31,15 +30,15 @@ def test_a_full_log_is_followed_until_ctrl_c():
     request = "kubectl exec site -- curl -so /dev/null 'localhost/?[1-100]'"
     for _ in range(LOG_LINES_KEPT_MAX // 100):
         typed(lab, request)
-    session = begun(lab, "kubectl logs -f site --tail=0")
+    session = start_session(lab, "kubectl logs -f site --tail=0")
 
     for _ in range(3):
         lab.advance(lab.now + SECOND)
         typed(lab, request)
     lab.advance(lab.now + SECOND)
-    assert not told(lab, session)["done"]
+    assert not read_session(lab, session)["done"]
     lab.submit(commands.parse({"do": "cancel", "session": session}), "stop", "tester")
 
-    answer = told(lab, session)
+    answer = read_session(lab, session)
     assert sum('"GET /' in line["text"] for line in answer["lines"]) == 300
     assert answer["exit_code"] == 130

@@ -6,21 +6,11 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.terminal.sessions.test_quorum import do
+from tests.support.engine.quorum import do, with_cp_1_alone
 from tests.support.engine.terminals import a_lab, typed
 
 DEPLOYMENT = "/apis/apps/v1/namespaces/default/deployments/web"
 NODES = "/api/v1/nodes?resourceVersion=0"
-
-
-def with_cp_1_alone() -> Lab:
-    """Return a lab whose cp-1 no other member hears, and a write that it knows nothing of."""
-    lab = a_lab()
-    for other in ("cp-2", "cp-3"):
-        do(lab, {"do": "cut", "a": "cp-1", "b": other})
-    lab.advance(lab.now + 5 * SECOND)
-    assert typed(lab, "kubectl --server cp-2 scale deployment web --replicas=5").status == 0
-    return lab
 
 
 def asked(lab: Lab, server: str, path: str) -> dict:

@@ -14,7 +14,7 @@ from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
-from tests.simulation.lab.inspect.test_request import apply, run
+from tests.support.engine.requests import apply, run
 from tests.support.engine.terminals import open_lab, typed
 
 SHOP = "http://shop.local/"

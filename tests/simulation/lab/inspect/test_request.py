@@ -7,8 +7,8 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab import queries
 from simulation.lab.limits import SENDERS_MAX
-from tests.simulation.kube.faults.test_power import do
-from tests.support.engine.terminals import a_lab, typed
+from tests.support.engine.requests import apply, describe, failure, follow, run
+from tests.support.engine.terminals import a_lab, do, typed
 
 REPORT = "default/report"
 PAY = "http://shop.local/pay"
@@ -19,20 +19,6 @@ def lab_after(*lines):
     lab = a_lab()
     run(lab, *lines)
     return lab
-
-
-def run(lab, *lines):
-    for line in lines:
-        done = typed(lab, line)
-        assert done.status == 0, done.text
-    lab.advance(lab.now + SECOND)
-
-
-def apply(lab, version, kind, name, spec):
-    manifest = {"apiVersion": version, "kind": kind, "metadata": {"name": name}, "spec": spec}
-    done = typed(lab, "kubectl apply -f it.yaml", {"it.yaml": json.dumps(manifest)})
-    assert done.status == 0, done.text
-    lab.advance(lab.now + SECOND)
 
 
 def add_policy(lab, name, **spec):
@@ -61,23 +47,9 @@ def patch(kind, name, path, value):
     return f"kubectl patch {kind} {name} --type=json -p '{change}'"
 
 
-def follow(lab, url="", sender="", attempt=0):
-    answer = queries.answer(lab, {"ask": "request", "url": url, "from": sender, "attempt": attempt})
-    return json.loads(json.dumps(answer))
-
-
-def describe(lab, kind, key):
-    return queries.answer(lab, {"ask": "object", "kind": kind, "key": key})["network"]
-
-
 def path_of(answer):
     marks = {"ok": "", "failed": "!", "skipped": "?"}
     return " ".join(f"{hop['step']}{marks[hop['state']]}" for hop in answer["hops"])
-
-
-def failure(answer):
-    [hop] = [each for each in answer["hops"] if each["state"] == "failed"]
-    return hop
 
 
 def test_a_request_from_outside_names_the_rule_the_service_and_the_pod():

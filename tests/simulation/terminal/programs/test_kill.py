@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kernel.units import SECOND
-from tests.simulation.kube.scheduler.test_claims import apply
+from tests.support.engine.pods import apply
 from tests.support.engine.terminals import a_lab, typed
 
 SHARED = {"shareProcessNamespace": True}

@@ -3,28 +3,14 @@
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.lab import commands
-from simulation.lab.lab import Applied, Lab
+from simulation.lab.lab import Lab
+from tests.support.engine.quorum import do, without_a_quorum
 from tests.support.engine.terminals import a_lab, typed
 
 WAITING = "waiting-for-quorum"
 READ_TIMED_OUT = (
     "Error from server (Timeout): Timeout: request did not complete within the allotted timeout\n"
 )
-
-
-def without_a_quorum() -> Lab:
-    """Return a lab whose cp-1 and cp-2 went off some seconds ago."""
-    lab = a_lab()
-    for name in ("cp-1", "cp-2"):
-        do(lab, {"do": "power-off", "node": name})
-    lab.advance(lab.now + 5 * SECOND)
-    return lab
-
-
-def do(lab: Lab, command: dict[str, object], id: str = "") -> None:
-    """Let a command take effect."""
-    assert isinstance(lab.submit(commands.parse(command), id or f"{command}", "tester"), Applied)
 
 
 def begun(lab: Lab, line: str) -> dict[str, object]:
