@@ -1,19 +1,15 @@
 """Fixtures for end-to-end tests: the site as `make run` starts it, and a real browser."""
 
-import tempfile
 from collections.abc import Generator, Iterator
-from pathlib import Path
 
 import pytest
-import redis
 from playwright.sync_api import Browser, expect, sync_playwright
 
-from clusterlab.runtime import keys
+from tests.browser.browser_site import BrowserSite
 from tests.browser.evidence import save_evidence, tab_logs
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visit, Visitor
-from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
-from tests.support.server.running import TEST_SETTINGS, Site
+from tests.support.server.running import Site
 from tools.machine import find_chromium, headless_shell
 
 CHROMIUM_FLAGS = [
@@ -41,23 +37,29 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
 
 
 @pytest.fixture(scope="package")
-def site_tmpdir() -> Iterator[Path]:
-    """The site's TMPDIR, which holds Valkey's socket. A socket's path has to be shorter than pytest's paths."""
-    with tempfile.TemporaryDirectory() as folder:
-        yield Path(folder)
-
-
-@pytest.fixture(scope="package")
-def site(tmp_path_factory: pytest.TempPathFactory, site_tmpdir: Path) -> Iterator[Site]:
-    """A running site, shared by all tests in this process."""
-    environ = {"TMPDIR": str(site_tmpdir), "CLUSTERLAB_EXAM_TASKS": "2", **TEST_SETTINGS}
-    state = tmp_path_factory.mktemp("site")
-    copy_migrated_database(state / FILE_NAME)
-    # Rendering stills plays a whole lesson. With no folder for them, reviews show the lesson's drawing instead.
-    (state / "stills").touch()
-    running = Site(state, **environ)
+def shared_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[BrowserSite]:
+    """The site that the tests in this process share."""
+    running = BrowserSite(tmp_path_factory.mktemp("site"))
     yield running
     running.end()
+
+
+@pytest.fixture
+def own_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[BrowserSite]:
+    """A site for a test that kills processes. The next test would find a shared site still recovering."""
+    running = BrowserSite(tmp_path_factory.mktemp("site"))
+    yield running
+    running.end()
+
+
+@pytest.fixture
+def site(request: pytest.FixtureRequest) -> BrowserSite:
+    """The shared site, unless the test uses `own_site`."""
+    if "own_site" in request.fixturenames:
+        return request.getfixturevalue("own_site")
+    shared = request.getfixturevalue("shared_site")
+    request.addfinalizer(shared.unload_labs)
+    return shared
 
 
 @pytest.fixture(scope="package")
@@ -72,20 +74,8 @@ def browser() -> Iterator[Browser]:
         launched.close()
 
 
-def unload_labs(tmpdir: Path) -> None:
-    """Unload all labs, which hosts would keep running for a minute."""
-    (socket,) = tmpdir.glob("*/valkey.sock")
-    with redis.Redis(unix_socket_path=str(socket)) as valkey:
-        valkey.delete(keys.WANTED_LABS)
-        # A host drops a lab as soon as someone else holds its lease.
-        for lease in valkey.keys(keys.lease("*")):
-            valkey.set(lease, "finished-test")
-
-
 @pytest.fixture
-def visit(
-    request: pytest.FixtureRequest, site: Site, site_tmpdir: Path, browser: Browser
-) -> Iterator[Visit]:
+def visit(request: pytest.FixtureRequest, site: Site, browser: Browser) -> Iterator[Visit]:
     """Return a function that creates a visitor with a fresh browser profile. Any page error fails the test.
 
     `panels` lists what a free lab has open: one side panel, and perhaps the charts. Each one takes CPU time to load, and without
@@ -119,5 +109,4 @@ def visit(
     evidence = save_evidence(request.node.name) if any(each.errors for each in visitors) else ""
     for visitor in visitors:
         visitor.page.context.close()
-    unload_labs(site_tmpdir)
     assert [error for visitor in visitors for error in visitor.errors] == [], evidence

@@ -126,6 +126,7 @@ def test_the_dashboard_follows_a_student_through_the_challenge(visit: Visit, sit
     expect(projector.locator("[data-progress]")).to_be_visible()
 
 
+@pytest.mark.usefixtures("own_site")
 def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Site) -> None:
     projector, tern = room.project("en"), room.join("gold tern", "en", width=390, height=844)
     projector.keyboard.press("PageDown")

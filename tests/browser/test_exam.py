@@ -82,6 +82,7 @@ def hidden_phrases(task: Task) -> set[str]:
     return {each for each in found if each not in to_json(text.task)}
 
 
+@pytest.mark.usefixtures("own_site")
 def test_a_short_exam_from_the_catalog_to_the_results(visit: Visit) -> None:
     visitor = visit(bypass_csp=True)
     page, site = visitor.page, visitor.site

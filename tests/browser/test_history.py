@@ -190,6 +190,7 @@ def test_the_history_of_an_outage(visit: Visit) -> None:
 
 
 @pytest.mark.parametrize("lang", ["ko", pytest.param("en", marks=pytest.mark.soak)])
+@pytest.mark.usefixtures("own_site")
 def test_reading_about_an_outage_in_each_language(visit: Visit, site: Site, lang: str) -> None:
     learner = visit(lang, panels="charts machines").open_lab()
     check_the_worker_counts_down_and_names_do_not_wrap(learner)

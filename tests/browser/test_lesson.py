@@ -98,6 +98,7 @@ def check_the_terminal_has_the_whole_lesson_but_no_patch(learner: Learner) -> No
     expect(earlier).to_be_visible()
 
 
+@pytest.mark.usefixtures("own_site")
 def test_a_lesson_survives_a_reload_and_killed_servers(visit: Visit, site: Site) -> None:
     learner = Learner(visit())
     learner.wait_for_phase("do")

@@ -29,10 +29,10 @@ CREATE_LAB = """async () => {
 
 
 @pytest.fixture
-def servers(tmp_path: Path, site_tmpdir: Path) -> Iterator[tuple[Lms, Site]]:
+def servers(tmp_path: Path) -> Iterator[tuple[Lms, Site]]:
     if find_lms_python() is None:
         pytest.skip("The test LMS isn't installed")
-    with lms_and_site(tmp_path, TMPDIR=str(site_tmpdir), **TEST_SETTINGS) as running:
+    with lms_and_site(tmp_path, **TEST_SETTINGS) as running:
         yield running
 
 

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.browser.conftest import unload_labs
 from tests.browser.limits import WAIT_MAX_S
 from tests.browser.webdriver import ENTER, Driver, launch
 from tests.support.server.running import Site
@@ -30,15 +29,12 @@ return copy.getImageData(0, 0, width, height).data.some(Boolean);"""
 
 
 @pytest.fixture(params=FINDERS)
-def driver(
-    request: pytest.FixtureRequest, site: Site, site_tmpdir: Path, tmp_path: Path
-) -> Iterator[Driver]:
+def driver(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> Iterator[Driver]:
     programs = FINDERS[request.param]()
     if programs is None:
         pytest.skip(f"{request.param} or its driver isn't installed. Run: python -m tools.machine")
     with launch(request.param, *programs, tmp_path) as window:
         yield window
-    unload_labs(site_tmpdir)
 
 
 def enter_command(driver: Driver, line: str) -> None:

@@ -56,6 +56,7 @@ def check_viewers_who_were_offline_during_start_over_follow(
     assert stayed == [address, address]
 
 
+@pytest.mark.usefixtures("own_site")
 def test_reconnecting_to_labs_that_were_deleted_or_replaced(visit: Visit, site: Site) -> None:
     learners = {lang: visit(lang) for lang in GONE}
     deleted = learners["en"].create_lab()

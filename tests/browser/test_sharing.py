@@ -226,6 +226,7 @@ def test_the_projector_of_a_healthy_lab(visit: Visit) -> None:
     check_a_machine_can_be_chosen_on_the_projector_by_key(learner)
 
 
+@pytest.mark.usefixtures("own_site")
 def test_a_lab_survives_server_outages(visit: Visit, site: Site) -> None:
     learner = visit().open_lab()
     check_a_click_while_valkey_is_down_takes_effect_when_it_is_back(learner, site)
@@ -272,6 +273,7 @@ def test_sharing_a_lab(visit: Visit) -> None:
     check_starting_over_moves_everyone_to_the_new_lab(owner, viewer, visit())
 
 
+@pytest.mark.usefixtures("own_site")
 def test_a_running_lab_keeps_running_when_a_process_is_killed(visit: Visit, site: Site) -> None:
     learner = visit()
     learner.open_lab(learner.create_lab(paused=""))

@@ -1,0 +1,36 @@
+"""The site that browser tests visit."""
+
+import tempfile
+from pathlib import Path
+
+import redis
+
+from clusterlab.runtime import keys
+from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
+from tests.support.server.running import TEST_SETTINGS, Site
+
+
+class BrowserSite(Site):
+    """A site as `make run` starts it, with the test settings and a database that's already migrated."""
+
+    def __init__(self, state: Path) -> None:
+        # This holds Valkey's socket, whose path has to be shorter than pytest's paths.
+        self._tmpdir = tempfile.TemporaryDirectory()
+        copy_migrated_database(state / FILE_NAME)
+        # Rendering stills plays a whole lesson. With no folder for them, reviews show the lesson's drawing instead.
+        (state / "stills").touch()
+        settings = {"TMPDIR": self._tmpdir.name, "CLUSTERLAB_EXAM_TASKS": "2", **TEST_SETTINGS}
+        super().__init__(state, **settings)
+
+    def unload_labs(self) -> None:
+        """Unload all labs, which hosts would keep running for a minute."""
+        (socket,) = Path(self._tmpdir.name).glob("*/valkey.sock")
+        with redis.Redis(unix_socket_path=str(socket)) as valkey:
+            valkey.delete(keys.WANTED_LABS)
+            # A host drops a lab as soon as someone else holds its lease.
+            for lease in valkey.keys(keys.lease("*")):
+                valkey.set(lease, "finished-test")
+
+    def end(self) -> None:
+        super().end()
+        self._tmpdir.cleanup()
