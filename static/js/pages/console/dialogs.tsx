@@ -54,7 +54,11 @@ function HandOutDialog({ desk }: DeskProps): VNode {
         isPast={Boolean(desk.lab?.store.isPast)}
         previous={desk.lastHandOut}
       />
-{isTooEarly.value && <p class="refusal" role="alert">{t("Nothing was handed out, because the goal hadn’t loaded. Check the goal, then press Start again.")}</p>}
+      {isTooEarly.value && (
+        <p class="refusal" role="alert">
+          {t("Nothing was handed out, because the goal hadn’t loaded. Check the goal, then press Start again.")}
+        </p>
+      )}
     </Dialog>
   );
 }

@@ -48,9 +48,7 @@ const chooseByKey: Handler = (event, target, player) => {
   if (!player.run.isQuestion) return;
   if (event.key === "Enter" && target.matches("input:checked"))
     document.querySelector<HTMLElement>("#column button.main:not(.off)")?.click();
-  const input = document.querySelector<HTMLInputElement>(
-    `#column input[value="${CSS.escape(keyName(event))}"]`,
-  );
+  const input = document.querySelector<HTMLInputElement>(`#column input[value="${CSS.escape(keyName(event))}"]`);
   if (!input) return;
   event.preventDefault();
   player.choose(input.value);
