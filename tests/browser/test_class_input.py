@@ -2,7 +2,7 @@
 
 from playwright.sync_api import Page, Route, expect
 
-from tests.browser.test_classroom import Classroom
+from tests.browser.classroom import Classroom
 from tests.browser.visitor import Visit
 from tests.support.server.running import Site
 
