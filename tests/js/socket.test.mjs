@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
 import { Room } from "../../static/js/classroom/room.ts";
+import { press } from "../../static/js/cluster/action.ts";
 import { Lab } from "../../static/js/core/lab-client.ts";
 import { fakeBrowser } from "./fake-browser.mjs";
 
@@ -108,6 +109,19 @@ test("a request without a response is sent ten times under one id, and then refu
   assert.deepEqual(socket.sent, Array(10).fill({ do: "add-worker", id: "add" }));
   assert.equal(await reason, "out-of-reach");
 });
+
+for (const [verb, count] of [["add-worker", 2], ["power-off", 1]]) {
+  test(`pressing ${verb} again before its response queues ${count} in all`, (context) => {
+    const { lab, store, advance } = openLab(context);
+    const click = () => press(store, { command: lab.press.bind(lab) }, { place: "a", body: { do: verb } }).onclick({ detail: 1 });
+
+    click();
+    advance(1_000);
+    click();
+
+    assert.equal(lab.inputs.pending, count);
+  });
+}
 
 test("a request that's too large is refused without being sent", async (context) => {
   const { lab, socket } = openLab(context);

@@ -37,7 +37,9 @@ export function press(
       asked &&
       (isSame || (event.detail > 1 && asked.command.do !== action.body.do)) &&
       performance.now() - asked.at < DOUBLE_CLICK_MS;
-    if (waiting || action.disabled || isSecondClick) return;
+    // A press that is still on its way already asks for the same state, unless it adds something.
+    const isRepeat = waiting && !action.body.do.startsWith("add-");
+    if (isRepeat || action.disabled || isSecondClick) return;
     action.also?.();
     commander.command(action.body, action.place);
   }

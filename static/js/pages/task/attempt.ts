@@ -105,10 +105,11 @@ export class Attempt {
   }
 
   /** Send an action after the earlier ones, and resolve to whether the server accepted it. */
-  async act(action: Action, fields: object = {}): Promise<boolean> {
+  async act(action: Action, fields: Record<string, unknown> = {}): Promise<boolean> {
     this.pending = [...this.pending, action];
     const send = () => (this.#queue = this.#queue.then(() => this.#send(action, fields)));
-    const isAccepted = await (LAB_ACTIONS.includes(action) ? this.inputs.add(send) : send());
+    const isInput = LAB_ACTIONS.includes(action) && !fields.is_automatic;
+    const isAccepted = await (isInput ? this.inputs.add(send) : send());
     this.pending = this.pending.toSpliced(this.pending.indexOf(action), 1);
     this.#schedule();
     return Boolean(isAccepted);
