@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { sleep } from "../../core/clock.ts";
 import { failedParts } from "../../cluster/failures.ts";
 import { fetchWhenReady } from "../../core/fetch-when-ready.ts";
 import { labUrl } from "../../core/lab.ts";
@@ -33,7 +34,6 @@ export function StudentTest({ viewer, overlay }: { viewer: Viewer; overlay: Test
     const controller = new AbortController();
     const load = <Body,>(query = "") =>
       fetchWhenReady<Body>(labUrl("test", viewer.room.address) + query, controller.signal);
-    const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
     async function play(): Promise<void> {
       await sleep(viewer.delayMs());

@@ -1,5 +1,6 @@
 // Sends the console's reports to the class's mirror. Only one is in flight at a time, so they arrive in order even across a reconnection.
 
+import { sleep } from "../../core/clock.ts";
 import type { Command, Mirror } from "../../classroom/types.ts";
 import { tracked } from "../../core/signals.ts";
 
@@ -33,7 +34,7 @@ export class ReportQueue {
     while (this.#pending) {
       const next = this.#pending;
       this.#pending = null;
-      await Promise.all([this.send(next), new Promise((resolve) => setTimeout(resolve, INTERVAL_MS))]);
+      await Promise.all([this.send(next), sleep(INTERVAL_MS)]);
     }
     this.isSending = false;
   }

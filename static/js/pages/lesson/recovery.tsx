@@ -4,6 +4,7 @@
 
 import { render, type VNode } from "preact";
 import { useState } from "preact/hooks";
+import { sleep } from "../../core/clock.ts";
 import { Button } from "../../ui/button.tsx";
 import { because, t } from "../../words.js";
 import styles from "./recovery.module.css";
@@ -27,7 +28,7 @@ async function escapeStep(run: Run): Promise<boolean> {
   const { step } = run.state;
   await run.act("escape");
   for (let polls = 0; run.state.step === step && run.state.job && polls < POLLS_MAX && !run.refused; polls += 1) {
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await sleep(POLL_MS);
     await run.act("poll");
   }
   if (run.state.step === step && !run.refused) await run.act("escape");

@@ -1,5 +1,6 @@
 // A library file that's being edited: saving, checking, and keeping unsaved text safe.
 
+import { sleep } from "../../core/clock.ts";
 import { tracked } from "../../core/signals.ts";
 import { lasting } from "../../storage.js";
 import { type Answer, type Problem, send } from "./requests.ts";
@@ -98,7 +99,7 @@ export class LibraryFile {
       let answer = await this.#post(this.data.check, {});
       const { url } = answer;
       while (answer.status === 202) {
-        await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+        await sleep(POLL_MS);
         answer = await send(url!);
         this.checkPlace = answer.place ?? 0;
       }

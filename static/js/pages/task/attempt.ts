@@ -1,5 +1,6 @@
 // The state of an attempt. The server owns it, including the clock, and the page polls for changes.
 
+import { sleep } from "../../core/clock.ts";
 import { InputQueue } from "../../core/input-queue.ts";
 import { tracked } from "../../core/signals.ts";
 import { newId } from "../../core/socket.ts";
@@ -177,7 +178,7 @@ export class Attempt {
     let answer = await post();
     for (let tries = 1; isRecord && !answer && this.isAway && tries < RECORD_TRIES_MAX; tries++) {
       this.#schedule();
-      await new Promise((resolve) => setTimeout(resolve, AWAY_POLL_MS));
+      await sleep(AWAY_POLL_MS);
       answer = await post();
     }
     this.#actionCount += 1;

@@ -1,5 +1,6 @@
 // Saves the editor's files before a task is graded. Leaving a task grades it too.
 
+import { sleep } from "../../core/clock.ts";
 import type { InputQueue } from "../../core/input-queue.ts";
 import { say } from "../../ui/notice.ts";
 import { t } from "../../words.js";
@@ -19,7 +20,7 @@ export function guardUnsavedEdits(files: LabFiles, inputs: InputQueue, showEdito
     const wasWarned = warnedText === files.text;
     warnedText = null;
     if (!files.unsavedNames.length) return true;
-    await Promise.race([files.save(), new Promise((resolve) => setTimeout(resolve, SAVE_TIMEOUT_MS))]);
+    await Promise.race([files.save(), sleep(SAVE_TIMEOUT_MS)]);
     if (!files.unsavedNames.length || wasWarned) return true;
     warnedText = files.text;
     showEditor();

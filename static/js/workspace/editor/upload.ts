@@ -1,5 +1,6 @@
 // Copies files and folders from the learner's computer into the lab.
 
+import { sleep } from "../../core/clock.ts";
 import { t } from "../../words.js";
 import { type LabFiles, type Rejection, explain } from "./files.ts";
 
@@ -72,7 +73,7 @@ export async function upload(
       const backup = await files.put(name, await readText(await file));
       added.push(name);
       if (backup) notes.push(t("The earlier {name} is saved as {backup}.", { name, backup }));
-      await new Promise((resolve) => setTimeout(resolve, backup ? 2 * PAUSE_MS : PAUSE_MS));
+      await sleep(backup ? 2 * PAUSE_MS : PAUSE_MS);
     } catch (problem) {
       notes.push(`${name}: ${explain(problem)}`);
       isFull = (problem as Rejection).reason?.key === "home-full";
