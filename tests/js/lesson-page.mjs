@@ -132,7 +132,7 @@ export async function openLesson(context, { delayMs = () => 700, isLost = () => 
   const [browser, server, notices] = [fakeBrowser(context), new Server(), []];
   Object.assign(globalThis.document, {
     createElement: () => Object.assign(new EventTarget(), { toggleAttribute() {} }),
-    getElementById: () => Object.defineProperty({}, "textContent", { set: (text) => text && notices.push(text) }),
+    getElementById: () => Object.defineProperty({}, "textContent", { set(text) { if (text) notices.push(text); } }),
   });
   connectSockets(server, delayMs);
   const travel = () => new Promise((resolve) => { setTimeout(resolve, delayMs()); });
