@@ -27,6 +27,7 @@ BREAKAGES = {
     "cut off": ("ready/after", "#place [data-phase] b { max-width: 1em; overflow: hidden }"),
     "overlap": ("ready/after", "#place [data-phase] { display: grid; > * { grid-area: 1 / 1 } }"),
     "highlight out of view": ("lost/say", "#place .lit { translate: 200vw }"),
+    "empty style variable: --lost": ("ready/after", "#place { color: var(--lost) }"),
     "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
 }
 
@@ -76,6 +77,32 @@ def test_the_check_notices_each_kind_of_problem(open_gallery: OpenGallery) -> No
 
         assert problem in " ".join(page.evaluate("gallery.findLayoutProblems()"))
         style.evaluate("style => style.remove()")
+
+
+def test_the_check_notices_style_variables_without_a_value(open_gallery: OpenGallery) -> None:
+    page = open_gallery("laptop", "en")
+    page.add_style_tag(
+        content="""#diagram {
+          --local: red;
+          outline: var(--shorthand) solid;
+          fill: var(--optional, red);
+          stroke: var(--local, var(--unneeded));
+          caret-color: var(--first, var(--second));
+          [data-node] { caret-color: var(--nested) }
+          &::after { --own: red; fill: var(--own); color: var(--pseudo) }
+          @media screen { accent-color: var(--media) }
+          @media print { color: var(--other-media) }
+          .absent { color: var(--unused) }
+        }
+        body { fill: var(--local) }"""
+    )
+    page.evaluate("document.body.style.setProperty('--tone', `var(--l-${6})`)")
+
+    problems = page.evaluate("size => gallery.checkCase('healthy', size)", STAGES["laptop"])
+
+    assert {each.removeprefix("empty style variable: ").split(" on ")[0] for each in problems} == {
+        "--shorthand", "--first, --second", "--nested", "--pseudo", "--media", "--local", "--l-6"
+    }  # fmt: skip
 
 
 @pytest.mark.parametrize(("language", "theme"), [("en", "light"), ("ko", "dark")])

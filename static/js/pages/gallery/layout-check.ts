@@ -1,4 +1,7 @@
-// Finds layout problems on a lesson's screen or the stage: text that's cut off or overlaps, and subjects that are out of view.
+// Finds layout problems on a lesson's screen or the stage: text that's cut off or overlaps, subjects that are out of view,
+// and style variables that have no value.
+
+import { findEmptyVariables } from "./variable-check.ts";
 
 const TOLERANCE_PX = 2;
 /** A line's box is taller than its letters, by about this share at each end. */
@@ -18,6 +21,7 @@ export function findLayoutProblems(): string[] {
   return [
     ...new Set([
       ...(picture.textContent ? [] : ["empty picture"]),
+      ...findEmptyVariables(),
       ...[picture, ...(column.children as HTMLCollectionOf<HTMLElement>)].flatMap(textProblems),
       ...(review || column.querySelector(".ending") ? [] : hiddenHighlights(picture)),
       ...[...column.querySelectorAll(".answer")]
@@ -41,7 +45,9 @@ export function findStageProblems(picture: HTMLElement, mustFit = false): string
     );
   });
   const scrolls = mustFit && picture.scrollHeight > picture.clientHeight + TOLERANCE_PX;
-  return [...new Set([...textProblems(picture), ...collisions, ...(scrolls ? ["scrolls"] : [])])];
+  return [
+    ...new Set([...textProblems(picture), ...findEmptyVariables(), ...collisions, ...(scrolls ? ["scrolls"] : [])]),
+  ];
 }
 
 function textProblems(root: HTMLElement): string[] {
