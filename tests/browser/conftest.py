@@ -79,7 +79,8 @@ def visit(request: pytest.FixtureRequest, site: Site, browser: Browser) -> Itera
     """Return a function that creates a visitor with a fresh browser profile. Any page error fails the test.
 
     `panels` lists what a free lab has open: one side panel, and perhaps the charts. Each one takes CPU time to load, and without
-    a GPU, animations take half a core, so tests ask for what they need.
+    a GPU, animations take half a core, so tests ask for what they need. Pages skip the director's beats,
+    unless `beats` or `animated` is set.
     """
     visitors: list[Visitor] = []
 
@@ -90,6 +91,7 @@ def visit(request: pytest.FixtureRequest, site: Site, browser: Browser) -> Itera
         scheme: str = "dark",
         animated: bool = False,
         panels: str = "machines",
+        beats: bool = False,
         **context_options: object,
     ) -> Visitor:
         context = browser.new_context(
@@ -102,6 +104,8 @@ def visit(request: pytest.FixtureRequest, site: Site, browser: Browser) -> Itera
         context.add_init_script(f"""try {{
           if (!localStorage.getItem("clusterlab.beside")) localStorage.setItem("clusterlab.beside", "{panels}");
         }} catch {{}}""")
+        if not (beats or animated):
+            context.add_init_script("globalThis.skipsBeats = true")
         visitors.append(Visitor(site, context.new_page()))
         return visitors[-1]
 

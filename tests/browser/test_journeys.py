@@ -53,7 +53,7 @@ def test_the_story_follows_a_dead_worker_from_outage_to_recovery(visit: Visit, l
 
 
 def test_a_korean_lesson_can_be_played_on_a_phone(visit: Visit) -> None:
-    visitor = visit("ko", scheme="dark", bypass_csp=True, **PHONE)
+    visitor = visit("ko", scheme="dark", beats=True, bypass_csp=True, **PHONE)
     learner = Learner(visitor, "why-three-not-four")
     page, column = learner.page, learner.column
 

@@ -193,7 +193,7 @@ def test_a_task_gets_neither_a_caption_nor_a_countdown(visit: Visit) -> None:
 
 @pytest.mark.parametrize("is_animated", [True, False])
 def test_nothing_moves_with_reduced_motion(visit: Visit, is_animated: bool) -> None:
-    learner = visit(animated=is_animated, panels="")
+    learner = visit(animated=is_animated, beats=True, panels="")
     page = learner.page
     page.add_init_script(WATCH_MOTION)
     learner.open_lab()

@@ -20,6 +20,8 @@ const FRAME_GAP_MAX_MS = 2_000;
 const SILENCE_MIN_MS = 200;
 /** A silence stays a little after its end, because the round's frame is still on its way. */
 const SILENCE_GRACE_MS = 500;
+/** Browser tests that aren't about beats define this global, so that they don't have to sit through them. */
+const SKIPS_BEATS = "skipsBeats" in globalThis;
 const UNSCHEDULED = {
   node: "",
   slot: 0,
@@ -123,7 +125,7 @@ export class Director {
   /** Take in the lab's next frame. */
   receive(frame: Frame, messages: RaftMessage[], now: number): void {
     const { latest } = this;
-    if (hasJumped(latest, frame) || frame.tables.tile || latest.tables.tile) return this.cut(frame);
+    if (SKIPS_BEATS || hasJumped(latest, frame) || frame.tables.tile || latest.tables.tile) return this.cut(frame);
     if (hasAction(latest.tables, frame.tables)) this.catchUp();
     // A new host's first frame repeats old messages.
     for (const message of messages) if (message[4] >= latest.at) this.#box.add(message);
