@@ -20,8 +20,9 @@ class Classroom:
         scheme: str = "light",
         sheet: str = "",
         start: str = "",
+        what: str = "sheet:a-node-dies",
     ) -> None:
-        """`start` selects the button on /teach that opens the class. Without it, the console is the first page."""
+        """Open the console for `sheet` or `what`. With `start`, get there by clicking that button on /teach."""
         self.visit, self.site = visit, site
         self.instructor = visit(lang, scheme=scheme, bypass_csp=True)
         self.page = self.instructor.page
@@ -29,7 +30,7 @@ class Classroom:
         if start:
             self._open_from_teach_page(sheet, start)
         else:
-            what = "file" if sheet else "sheet:a-node-dies"
+            what = "file" if sheet else what
             self.page.goto(self.instructor.submit("/teach", what=what, text=sheet))
         self.page.wait_for_url("**/console")
         self.state = json.loads(self.page.locator("#class").text_content() or "")["state"]

@@ -119,7 +119,7 @@ def test_a_task_from_a_lab_grades_a_right_and_a_wrong_answer_in_an_exam(visit: V
 
 
 def test_a_demo_pauses_for_a_question_and_counts_who_finishes_a_hand_out(visit, site) -> None:
-    room = Classroom(visit, site, start='[value="demo:empty"]')
+    room = Classroom(visit, site, what="demo:empty")
     page, student = room.page, room.enter("Sam", "en")
     lab = ConsoleLab(page)
     lab.run("kubectl run hello --image=nginx:nope", until="created")

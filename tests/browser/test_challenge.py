@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
 from tests.browser.visitor import Visit, Visitor, replace_text
 
@@ -64,9 +64,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
 
 def test_a_node_is_dragged_to_another_building_in_the_picture(visit: Visit) -> None:
     visitor = visit()
-    page = visitor.page
-    page.goto(visitor.site.url)
-    page.locator(".path li", has_text="Why three, not four").get_by_role("button").click()
+    page = visitor.open_challenge("why-three-not-four")
     second, third = (page.locator(f"#diagram [data-place={name}]") for name in "bc")
     chip = page.locator("#diagram [data-chip=cp-1]")
     chip.wait_for()
@@ -86,9 +84,7 @@ def test_a_node_is_dragged_to_another_building_in_the_picture(visit: Visit) -> N
 
 def test_a_pod_that_crashes_without_a_kubelet_is_drawn_as_down(visit: Visit) -> None:
     visitor = visit()
-    page = visitor.page
-    page.goto(visitor.site.url)
-    page.locator(".path li", has_text="The control plane goes down").get_by_role("button").click()
+    page = visitor.open_challenge("nobody-left-to-decide")
     pay = page.locator('#diagram [data-kind=Pod][data-key^="default/pay-"]')
     expect(pay).to_have_attribute("data-phase", "ok")
 
@@ -101,8 +97,7 @@ def test_a_pod_that_crashes_without_a_kubelet_is_drawn_as_down(visit: Visit) -> 
 def test_reset_restores_the_starter_file(visit: Visit) -> None:
     visitor = visit()
     page, editor = visitor.page, visitor.page.locator("#editor .cm-content")
-    page.goto(f"{visitor.site.url}/lesson/change-a-configmap")
-    page.get_by_role("button", name="Take the challenge").click()
+    visitor.open_challenge("change-a-configmap")
     test = page.get_by_role("button", name="Test my solution")
     expect(page.locator("#column #goals")).to_be_visible()
     # The task names a file, so the challenge opens with it.
@@ -123,9 +118,7 @@ def test_reset_restores_the_starter_file(visit: Visit) -> None:
 
 def test_a_hint_that_is_already_done_is_skipped_and_the_command_is_noted(visit: Visit) -> None:
     visitor = visit()
-    page = visitor.page
-    page.goto(f"{visitor.site.url}/lesson/grant-permissions")
-    page.get_by_role("button", name="Take the challenge").click()
+    page = visitor.open_challenge("grant-permissions")
     hint = page.get_by_role("button", name="Hint", exact=True)
     hint.click()
     expect(page.locator("[data-hint]")).to_contain_text("a binding has to go")
@@ -155,8 +148,7 @@ def check_a_command_comes_back_from_the_notes(visitor: Visitor) -> None:
 def test_a_phone_has_keys_for_yaml(visit: Visit) -> None:
     visitor = visit(width=390, height=664, has_touch=True, is_mobile=True, bypass_csp=True)
     page, editor = visitor.page, visitor.page.locator("#editor .cm-content")
-    page.goto(f"{visitor.site.url}/lesson/change-a-configmap")
-    page.get_by_role("button", name="Take the challenge").click()
+    visitor.open_challenge("change-a-configmap")
     page.get_by_role("tab", name="Editor").click()
     expect(editor).to_contain_text("apiVersion")
     replace_text(editor, "shop")
@@ -173,16 +165,9 @@ def test_a_phone_has_keys_for_yaml(visit: Visit) -> None:
     assert editor.locator(".cm-line").all_text_contents() == ["spec:", "  replicas: 3"]
 
 
-def open_challenge(visitor: Visitor, title: str) -> Page:
-    page = visitor.page
-    page.goto(visitor.site.url)
-    page.locator(".path li", has_text=title).get_by_role("button").click()
-    expect(page.get_by_role("button", name="Test my solution")).to_be_enabled()
-    return page
-
-
 def test_reaching_into_a_failed_tests_replay_returns_to_the_lab(visit: Visit) -> None:
-    page = open_challenge(visit(), "Why three, not four")
+    page = visit().open_challenge("why-three-not-four")
+    expect(page.get_by_role("button", name="Test my solution")).to_be_enabled()
     page.get_by_role("button", name="Test my solution").click()
     expect(page.locator("#replay")).to_contain_text("Test 2 of 5")
     expect(page.locator("[data-check=building-a]")).to_have_attribute("data-passed", "false")
@@ -193,7 +178,8 @@ def test_reaching_into_a_failed_tests_replay_returns_to_the_lab(visit: Visit) ->
 
 
 def test_the_autoscaling_challenge_sets_its_traffic_in_the_picture(visit: Visit) -> None:
-    page = open_challenge(visit(), "Keeping up with demand")
+    page = visit().open_challenge("it-scales-itself")
+    expect(page.get_by_role("button", name="Test my solution")).to_be_enabled()
 
     page.get_by_role("slider", name="Customers").fill("300")
 

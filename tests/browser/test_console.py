@@ -69,7 +69,7 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
 def test_the_class_predicts_an_action_and_sees_what_the_instructor_opens(
     visit: Visit, site: Site
 ) -> None:
-    room = Classroom(visit, site, start='[value="demo:default"]')
+    room = Classroom(visit, site, what="demo:default")
     page, projector = room.page, room.project("en")
     lab, student = ConsoleLab(page), room.enter("Mina", "ko", width=390, height=664).page
     member = projector.locator("[data-node=cp-2]")
@@ -144,7 +144,7 @@ def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
 
 
 def test_one_control_pauses_and_one_sends_students_to_their_labs(visit: Visit, site: Site) -> None:
-    room = Classroom(visit, site, start='[value="demo:default"]')
+    room = Classroom(visit, site, what="demo:default")
     page, projector, student = room.page, room.project("en"), room.enter("Mina", "en").page
     projector.set_viewport_size({"width": 1280, "height": 720})
     room.next("Show the lab")
@@ -181,7 +181,7 @@ def test_one_control_pauses_and_one_sends_students_to_their_labs(visit: Visit, s
 def test_a_manifest_is_checked_in_the_library_and_opens_in_the_console(
     visit: Visit, site: Site
 ) -> None:
-    room = Classroom(visit, site, start='[value="demo:empty"]')
+    room = Classroom(visit, site, what="demo:empty")
     page, console, name = room.page, room.page.url, f"{uuid.uuid4().hex}.yaml"
     page.goto(room.instructor.submit("/teach/library/new", kind="manifest", name=name, text="a: ["))
     editor = page.locator(".cm-content")

@@ -65,9 +65,7 @@ def test_a_failed_challenge_replays_the_address_that_fails(
     visit: Visit, rule: str, fails: str
 ) -> None:
     visitor = visit()
-    page = visitor.page
-    page.goto(visitor.site.url)
-    page.locator(".path li", has_text="Letting outside traffic in").get_by_role("button").click()
+    page = visitor.open_challenge("the-way-in-from-outside")
     host = page.locator("[data-check=site] code").first.inner_text()
     address = host + page.locator("[data-check=api] code").first.inner_text()
     port = page.locator("#place [data-kind=Service] code").last.inner_text()

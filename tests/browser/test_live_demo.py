@@ -99,7 +99,7 @@ def check_the_class_follows_the_timeline(lab, screens):
 def test_an_instructor_returns_to_a_moment_without_a_bookmark_and_then_to_the_branch_they_left(
     visit, site
 ):
-    room = Classroom(visit, site, start='[value="demo:default"]')
+    room = Classroom(visit, site, what="demo:default")
     mirror, lab = SlowMirror(room.page), ConsoleLab(room.page)
     worker = lab.area.locator("[data-node=worker-2]").first
     lab.run("kubectl scale deployment web --replicas=7", until="web scaled")
@@ -128,7 +128,7 @@ def test_an_instructor_returns_to_a_moment_without_a_bookmark_and_then_to_the_br
 
 
 def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused(visit, site):
-    room = Classroom(visit, site, start='[value="demo:default"]')
+    room = Classroom(visit, site, what="demo:default")
     phone = room.enter("Mina", "en", width=390, height=664).page
     room.press("Ask")
     room.press("Yes or no")
@@ -154,7 +154,7 @@ def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused
 
 
 def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(visit, site):
-    room = Classroom(visit, site, start='[value="demo:default"]')
+    room = Classroom(visit, site, what="demo:default")
     page, projector = room.page, room.project("en")
     students = [room.enter("Mina", "ko", width=390, height=844).page, room.enter("Sam", "en").page]
     screens = [projector, *students]

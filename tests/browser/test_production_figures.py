@@ -59,10 +59,6 @@ def test_more_traffic_adds_a_worker_and_its_cost(visit: Visit) -> None:
 
 
 def test_a_statefulsets_pod_has_the_name_that_the_challenge_uses(visit: Visit) -> None:
-    visitor = visit()
-    page = visitor.page
-    page.goto(visitor.site.url)
-
-    page.locator(".path li:has([href$=zones-and-disks])").get_by_role("button").click()
+    page = visit().open_challenge("zones-and-disks")
 
     expect(page.locator('#diagram [data-key="default/db-0"]')).to_contain_text("db-0")

@@ -56,8 +56,7 @@ def test_a_mistake_shows_in_the_preview_and_is_explained_once_at_its_line(visit:
 def test_applying_a_service_replaces_its_preview_with_the_live_picture(visit: Visit) -> None:
     visitor = visit(width=1366, height=650)
     page, editor = visitor.page, visitor.page.locator("#editor .cm-content")
-    page.goto(f"{visitor.site.url}/lesson/one-name-for-many")
-    page.get_by_role("button", name="Take the challenge").click()
+    visitor.open_challenge("one-name-for-many")
     example = page.locator("[data-example] pre").inner_text()
 
     replace_text(editor, example.replace("tickets", "web"))
@@ -89,8 +88,7 @@ def test_a_phone_builds_a_path_with_one_tap_for_each_value(visit: Visit) -> None
 def test_a_challenges_builder_fills_the_sheet_and_runs_its_command(visit: Visit) -> None:
     visitor = visit(**PHONE)
     page, builder = visitor.page, visitor.page.locator("#pane-builder")
-    page.goto(f"{visitor.site.url}/lesson/change-a-configmap")
-    page.get_by_role("button", name="Take the challenge").click()
+    visitor.open_challenge("change-a-configmap")
     page.get_by_role("tab", name="Tap to build").tap()
 
     tap(page, "kubectl", "create", "configmap")

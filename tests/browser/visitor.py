@@ -113,6 +113,11 @@ class Visitor:
         self.page.goto(url or self.create_lab())
         return self.wait_for_lab()
 
+    def open_challenge(self, lesson: str) -> Page:
+        """Go straight to a lesson's challenge."""
+        self.page.goto(self.submit(f"/lesson/{lesson}/start", challenge="1"))
+        return self.page
+
     def open_projector(self) -> "Visitor":
         """Switch from the lab page to its projector view."""
         return self.open_lab(f"{self.page.url}&view=stage")
