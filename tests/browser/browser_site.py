@@ -1,11 +1,15 @@
 """The site that browser tests visit."""
 
+import sqlite3
 import tempfile
+from contextlib import closing
 from pathlib import Path
+from typing import Any
 
 import redis
 
 from clusterlab.runtime import keys
+from tests.browser.limits import WAIT_MAX_S
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
 from tests.support.server.running import TEST_SETTINGS, Site
 
@@ -21,6 +25,11 @@ class BrowserSite(Site):
         (state / "stills").touch()
         settings = {"TMPDIR": self._tmpdir.name, "CLUSTERLAB_EXAM_TASKS": "2", **TEST_SETTINGS}
         super().__init__(state, **settings)
+
+    def sql(self, statement: str, *values: object) -> list[Any]:
+        """Run a statement in the site's database, and return its rows."""
+        with closing(sqlite3.connect(self.folder / FILE_NAME, timeout=WAIT_MAX_S)) as db, db:
+            return db.execute(statement, values).fetchall()
 
     def unload_labs(self) -> None:
         """Unload all labs, which hosts would keep running for a minute."""

@@ -1,6 +1,7 @@
 """Plays any lesson in a browser from start to finish."""
 
 import json
+import secrets
 from collections.abc import Iterator
 
 from playwright.sync_api import expect
@@ -20,6 +21,17 @@ class CoursePlayer(Learner):
     def position(self) -> str:
         """The position as step/phase or step/phase/stop. It's empty after the last step."""
         return self.column.get_attribute("data-at") or ""
+
+    def skip_to(self, step: str) -> None:
+        """Go to the start of a step. A worker sets up its lab, as it does for a learner who skips a broken step."""
+        sql, latest = self.visitor.site.sql, "id = (SELECT MAX(id) FROM lessons_run)"
+        job = {"id": secrets.token_hex(8), "kind": "rebuild", "subject": step}
+        self.wait_for_server()
+        sql(f"UPDATE lessons_run SET job = ? WHERE {latest}", json.dumps(job))
+        self.page.evaluate(POST_ACTION, [f"/lesson/{self.lesson}/act", {"do": "poll"}])
+        run = f"SELECT step, job FROM lessons_run WHERE {latest}"
+        self.visitor.wait_until(lambda: sql(run)[0][0] == step, lambda: sql(run))
+        self.page.reload()
 
     def positions(self) -> Iterator[str]:
         """Play the lesson, and yield each position at which the page waits for the learner."""

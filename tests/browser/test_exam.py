@@ -1,8 +1,6 @@
 """Browser test of a whole short exam, with a reload, a killed worker, and time running out."""
 
-import contextlib
 import re
-import sqlite3
 import zlib
 from typing import Any
 
@@ -55,9 +53,7 @@ class Exam:
 
     def sql(self, statement: str, *values: object) -> list[Any]:
         """Run a statement in the site's database. Its last parameter is the attempt's ID."""
-        path = self.visitor.site.folder / "clusterlab.sqlite3"
-        with contextlib.closing(sqlite3.connect(path, timeout=WAIT_MAX_S)) as database, database:
-            return database.execute(statement, (*values, self.id)).fetchall()
+        return self.visitor.site.sql(statement, *values, self.id)
 
     def first_status(self) -> str:
         query = "SELECT status FROM practice_attempttask WHERE number = 1 AND attempt_id = ?"

@@ -56,6 +56,7 @@ def test_the_lessons_slider_changes_the_formula(visit: Visit):
     player = CoursePlayer(visit("en", scheme="light", bypass_csp=True), "it-scales-itself")
     page = player.page
     slider = page.get_by_role("slider", name="Customers")
+    player.skip_to("wish")
     for at in player.positions():
         if at == "rush/do":
             break
