@@ -8,6 +8,7 @@ from playwright.sync_api import Browser, expect
 
 from tests.browser.learner import Learner
 from tests.browser.visitor import Visitor, replace_text
+from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
 from tests.support.server.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 
 pytestmark = pytest.mark.slow
@@ -96,6 +97,7 @@ def learner(browser: Browser, tmp_path: Path) -> Iterator[Learner]:
     folder.mkdir()
     for name, text in {"lesson.yaml": STEPS, "en.md": TEXT, "till.yaml": SERVICE}.items():
         (folder / name).write_text(text, "utf-8")
+    copy_migrated_database(tmp_path / "state" / "trying" / FILE_NAME)
     site = Site(
         tmp_path / "state", "lesson", "try", str(folder), **TEST_SETTINGS | NO_BACKGROUND_WORKERS
     )

@@ -14,6 +14,7 @@ from tests.browser.limits import WAIT_MAX_S
 from tests.browser.visitor import Visitor
 from tests.lms.process import BROWSER_FLAGS, Lms, lms_and_site, setup_path
 from tests.lms.tls import OTHER_HOST
+from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
 from tests.support.server.running import TEST_SETTINGS, Site, wait_until
 from tools.machine import find_chromium, find_lms_python
 
@@ -32,6 +33,7 @@ CREATE_LAB = """async () => {
 def servers(tmp_path: Path) -> Iterator[tuple[Lms, Site]]:
     if find_lms_python() is None:
         pytest.skip("The test LMS isn't installed")
+    copy_migrated_database(tmp_path / "site" / FILE_NAME)
     with lms_and_site(tmp_path, **TEST_SETTINGS) as running:
         yield running
 

@@ -31,6 +31,7 @@ def copy_migrated_database(destination: Path) -> None:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not template.exists():
             _build(template)
+    destination.parent.mkdir(parents=True, exist_ok=True)
     shutil.copyfile(template, destination)
 
 
