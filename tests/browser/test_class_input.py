@@ -1,10 +1,13 @@
 """Keys and clicks in a class that must not go unnoticed."""
 
+import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.classroom import Classroom
 from tests.browser.visitor import Visit
 from tests.support.server.running import Site
+
+pytestmark = pytest.mark.slow
 
 
 def press(page: Page, key: str, code: str) -> None:
