@@ -73,3 +73,34 @@ def test_the_picture_fades_until_an_earlier_moment_has_arrived(visit):
         expect(page.locator("#picture")).to_have_css("opacity", "0.35")
 
     expect(page.locator("#picture")).to_have_css("opacity", "1")
+
+
+def test_a_watch_holds_up_no_button_and_stops_with_ctrl_c_from_the_picture(visit):
+    visitor = visit().open_lab()
+    visitor.enter_command("kubectl get nodes -w")
+    expect(visitor.page.locator("#terminal .waiting")).to_be_visible()
+
+    visitor.page.locator("#scene [data-power=worker-3]").click()
+    expect(visitor.page.locator("[data-caption]")).to_contain_text("lost power")
+    visitor.page.keyboard.press("Control+c")
+
+    visitor.wait_for_prompt()
+
+
+def test_typing_straight_through_an_undo_runs_what_was_typed(visit):
+    learner, held = Learner(visit(), "who-decides-who-works"), []
+    page = learner.page
+    learner.visitor.wait_for_prompt("kubectl run shop --image=___")
+    learner.visitor.enter_command("nginx")
+    expect(page.locator("[data-undo]")).to_be_visible()
+    learner.wait_for_server()
+    page.route("**/act", lambda route: held.append(route), times=1)
+
+    page.locator("[data-undo]").click()
+    page.keyboard.type("kubectl run ")
+    learner.visitor.wait_until(lambda: held, lambda: "Undo sent nothing")
+    held[0].continue_()
+    learner.wait_for_server()
+    page.keyboard.type("shop --image=shop.local/shop:1\n")
+
+    expect(page.get_by_role("log")).to_contain_text("$ kubectl run shop --image=shop.local/shop:1")

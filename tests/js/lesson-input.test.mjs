@@ -152,3 +152,30 @@ test("a slider waits for the lab's first report on its step", async (context) =>
 
   assert.equal(player.controls.isKnown(CONTROLS.slider), true);
 });
+
+test("an Undo leaves the open tool and the editor's text in place throughout", async (context) => {
+  const { wait, player, player: { dock } } = await openLesson(context);
+  dock.files.open({ name: "web.yaml" });
+  await wait(2_000);
+
+  player.act("undo");
+  dock.show("editor");
+
+  for (let n = 2; n < 60; n += 1) {
+    dock.files.edit(`replicas: ${n}`);
+    await wait(100);
+    assert.deepEqual([dock.shown, dock.editor.name, dock.files.text], ["editor", "web.yaml", `replicas: ${n}`]);
+  }
+});
+
+test("a press that reaches the lab just after its goal has paused it still finishes", async (context) => {
+  const { use, wait, server, player } = await openLesson(context);
+  await wait(3_000);
+
+  use("button", "late");
+  server.reachGoal();
+  server.isPaused = true;
+  await wait(15_000);
+
+  assert.deepEqual([player.run.state.phase, player.controls.isRunning], ["after", false]);
+});

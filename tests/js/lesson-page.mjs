@@ -36,6 +36,7 @@ class Server {
   canceled = [];
   lab = 0;
   position = 0;
+  isPaused = false;
   #sessions = new Map();
   #lastAction = "";
   #came = {};
@@ -50,7 +51,7 @@ class Server {
 
   snapshot() {
     const watch = { id: `a/${this.state.at}`, came: this.#came };
-    return { t: "snapshot", epoch: 1, seq: ++this.#seq, at: 0, state: {}, pace: { paused: false }, watch };
+    return { t: "snapshot", epoch: 1, seq: ++this.#seq, at: 0, state: {}, pace: { paused: this.isPaused, running_at: 0 }, watch };
   }
 
   reachGoal() {
@@ -70,12 +71,15 @@ class Server {
     const { id, ask } = message;
     const body = ask && this.#answer(message);
     if (ask) return body ? { t: "answer", id, body } : { t: "refused", id, reason: { key: "only-looking" } };
+    if (message.pace) this.isPaused = message.pace.paused;
     if (message.do && !this.#sessions.has(id)) this.#apply(message, lab);
     return { t: "applied", id };
   }
 
   #answer({ ask, line, session }) {
+    if (ask === "session" && this.isPaused) return { lines: [], blocked: true, started: 0, waiting: { key: "waiting-for-answer" } };
     if (ask === "session") return { ...this.#sessions.get(session), lines: [], next: 0, exit_code: 0 };
+    if (ask === "yaml") return { text: "replicas: 1", version: "1", applies: true };
     if (ask !== "line") return null;
     const argv = line.split(" ");
     return argv[0] === "cut" ? { orders: [{ do: "cut", argv }] } : { argv, waits: argv[0] === "kubectl" };

@@ -31,6 +31,13 @@ test("a command that is typed behind an offered line takes its place, and a chan
   assert.equal(ends(" --docker x"), `${offered} --docker x`);
 });
 
+test("a whole command that is typed into a gap replaces the template, unless a command belongs there", () => {
+  const result = (before) => dropPrefilled(at(`${before}kubectl | -v`), `${before} -v`).text;
+
+  assert.equal(result("kubectl drain "), "kubectl ");
+  assert.equal(result("date; "), "date; kubectl  -v");
+});
+
 test("what was cut comes back where the cursor is", () => {
   assert.equal(shown(typed(at("web |pods"), "<C-k><C-a><C-y>")), "pods|web ");
 });

@@ -36,8 +36,8 @@ export interface ToolOptions {
   /** Wait for a lab that is on its way. */
   ready?(): Promise<void>;
   order?(command: object, id?: string): Promise<string>;
-  /** The lab reports that a session is blocked. */
-  blocked?(session: string): void;
+  /** The lab reports that a session is blocked. `writingSince` is the lab time at which an unanswered write started. */
+  blocked?(session: string, writingSince?: number): void;
   preload?(name: string): Promise<void>;
   /** Where to store the terminal's output, so that it survives a reload. */
   outputKey?: string;

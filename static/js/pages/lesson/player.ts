@@ -9,7 +9,7 @@ import { flush } from "../../core/draw.ts";
 import { InputQueue } from "../../core/input-queue.ts";
 import { Lab, type Watch } from "../../core/lab-client.ts";
 import { hasServers } from "../../core/lab.ts";
-import { phone } from "../../core/screen.ts";
+import { hasKeyboard, phone } from "../../core/screen.ts";
 import { tracked } from "../../core/signals.ts";
 import { same } from "../../state/fold.js";
 import { say } from "../../ui/notice.ts";
@@ -74,6 +74,8 @@ export class Player {
   #hasOpenedChallenge = false;
   #loadedLab: Lab | null = null;
   #begun = "";
+  /** The screen that an undo has just led to, if only its lab is new. */
+  #undoneTo = "";
   /** The moment to show once the lab has loaded. */
   #dueMoment: number | null = null;
   #feedback = "";
@@ -198,6 +200,8 @@ export class Player {
   async act(action: string, fields?: Record<string, unknown>, prepare?: () => Promise<boolean>): Promise<Response> {
     // The page sends these by itself, so they aren't input.
     if (action === "poll" || RECORDS.includes(action)) return this.#send(action, fields);
+    // The next keys are for another try. On the button, a space would undo more.
+    if (action === "undo" && this.dock.shown === "terminal" && hasKeyboard()) this.dock.focusTerminal();
     const { at } = this.run.state;
     const send = async () => {
       if (prepare && !(await prepare())) return null;
@@ -221,7 +225,7 @@ export class Player {
       ["reset", "skip"].includes(action) || (action === "hint" && fields?.n === run.phase.hints.length)
         ? dock.file.opened
         : null;
-    const { step, done, challenge: wasInChallenge } = run.state;
+    const { at, step, done, challenge: wasInChallenge } = run.state;
     // A finished run is still in its challenge's lab.
     const leavesChallenge = wasInChallenge || (done ? run.lesson.has_challenge : run.step.challenge);
     const hadOpened = (this.#hasOpenedChallenge = Boolean(
@@ -234,7 +238,8 @@ export class Player {
     const { drafts } = dock.files;
     if (state && givenUp) dock.files.discard(givenUp.name);
     const hasNewLab = state?.lab && state.lab.ws !== this.lab.address;
-    if (hasNewLab) this.#connect(!(leavesChallenge || state.challenge), action === "undo");
+    if (hasNewLab)
+      this.#connect(action === "undo" || !(leavesChallenge || state.challenge), action === "undo" && state.at === at);
     // The server keeps a copy of what was saved, but only this page has the drafts.
     const lost = Object.entries(drafts).filter(
       ([name, text]) => dock.files.edited(name) === undefined && text !== run.state.files[name],
@@ -379,7 +384,9 @@ export class Player {
     this.coach.begin();
     this.dock.build.follow();
     this.controls.follow();
-    this.dock.follow();
+    if (this.moment === this.#undoneTo) this.dock.followUndo();
+    else this.dock.follow();
+    this.#undoneTo = "";
   }
 
   /** A challenge has its own files, so edits are only kept within the steps, or across an Undo. */
@@ -405,10 +412,11 @@ export class Player {
       gone: reload,
     });
     previous?.leave(this.lab);
+    this.#undoneTo = isUndo ? this.moment : "";
     // The controls stay usable through an undo.
     if (isUndo) this.lab.store.readings = previous.store.readings;
     if (this.#labId && this.#labId !== state.lab.id)
-      this.dock.file.moveEdits(this.#labId, state.lab.id, keepsEdits || isUndo);
+      this.dock.file.moveEdits(this.#labId, state.lab.id, keepsEdits, isUndo);
     this.#labId = state.lab.id;
     this.history = new LessonHistory(state, this.lab.store);
   }

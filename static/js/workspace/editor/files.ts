@@ -233,11 +233,13 @@ export class LabFiles {
   /**
    * Bring edits along when another lab takes a lab's place, as it does when a lesson or a class goes back.
    * `stateOf` gives each draft its state in the new lab, or null to leave it behind.
+   * With `staysOpen`, the open file remains in the editor, so that the learner can go on typing.
    */
   move(
     fromId: string,
     toId: string,
     stateOf: (name: string, draft: Draft, isOpen: boolean) => Draft["state"] | null,
+    staysOpen = false,
   ): void {
     const previous = new Drafts(fromId);
     this.#drafts = new Drafts(toId);
@@ -251,6 +253,12 @@ export class LabFiles {
     this.#queue = Promise.resolve();
     this.#failures = new Map();
     this.#isSaving = false;
+    const draft = this.#pending(this.target.name);
+    if (staysOpen && (draft?.text ?? this.text) === this.text) {
+      if (draft) this.#drafts.set(this.target.name, { ...draft, state: "unsaved" });
+      this.#seenVersions.clear();
+      return this.#scheduleSave();
+    }
     this.target = { name: "" };
     this.text = "";
     this.onChange("opened");
@@ -316,7 +324,9 @@ export class LabFiles {
     const { text } = await this.#read(name);
     const draft = this.#drafts.all.get(name);
     if (draft?.state === "saved") this.#drafts.set(name, { ...draft, isOutdated: draft.text !== text });
-    if (this.#pending(name)) this.#detectConflict(name, text);
+    // An edit that came from another lab may be in this one already.
+    if (draft?.state === "unsaved" && !draft.bases && draft.text === text) await this.#saveDraft(name);
+    else if (this.#pending(name)) this.#detectConflict(name, text);
     else if (name === this.target.name && text !== this.#base) {
       this.#base = text;
       this.text = this.written = text ?? "";

@@ -91,7 +91,8 @@ function Toolbar({ presentation, onUndo, onExit, children }: BarProps): VNode {
         <Button onClick={() => actions.look(null)}>{t("Back to now")}</Button>
       ) : (
         onUndo && (
-          <Button look="plain" aria-keyshortcuts="Z" onClick={() => onUndo()}>
+          // The second click of a double click on Back to now lands here.
+          <Button look="plain" aria-keyshortcuts="Z" onClick={({ detail }) => detail > 1 || onUndo()}>
             {t("Undo")}
           </Button>
         )

@@ -54,12 +54,13 @@ const cut = (line: Line, from: number, to: number) =>
 /** Insert text at the cursor, replacing everything between `from` and the cursor. */
 export const write = (line: Line, text: string, from = line.at): Line => replace(line, from, line.at, text);
 
-/** Drop a prefilled command if the user starts typing another command right after it. */
+/** Drop a prefilled command if the user starts typing another command in its gap or right after it. */
 export function dropPrefilled(line: Line, prefilled: string): Line {
-  const rest = line.text.slice(prefilled.length);
-  const isNewCommand =
-    prefilled && line.at === line.text.length && line.text.startsWith(prefilled) && /^(docker|kubectl) /.test(rest);
-  return isNewCommand ? { ...line, text: rest, at: rest.length } : line;
+  const start = line.at - (line.text.length - prefilled.length);
+  const [before, typed] = [line.text.slice(0, start), line.text.slice(start, line.at)];
+  const isInserted = start > 0 && before + line.text.slice(line.at) === prefilled;
+  const isNewCommand = isInserted && /^(docker|kubectl|ssh) /.test(typed) && !/([|;&(]|--)\s*$/.test(before);
+  return isNewCommand ? { ...line, text: typed, at: typed.length } : line;
 }
 
 /** Return a line with a prefilled command. If the command has a gap, the cursor is right after it. */

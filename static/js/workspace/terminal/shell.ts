@@ -320,7 +320,8 @@ export class Shell {
       }
       command.waiting = this.#describeWait(command, response);
       this.onChange();
-      if (response.blocked) this.host.blocked?.(session);
+      if (response.blocked)
+        this.host.blocked?.(session, response.waiting?.key === "waiting-for-answer" ? response.started : undefined);
     }
   }
 

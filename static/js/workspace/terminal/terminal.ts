@@ -7,7 +7,7 @@ import type { ToolHost } from "../tools.tsx";
 import { commandKind, controlInputs } from "./command-kind.ts";
 import { type Vocabulary, commonPrefix, complete } from "./completion.ts";
 import { HistoryKeys, expandHistory } from "./history.ts";
-import type { Key } from "./keys.ts";
+import { type Key, shortcutOf } from "./keys.ts";
 import {
   GAP,
   type Line,
@@ -56,6 +56,12 @@ export class Terminal {
       play: host.play,
     });
     this.shell = new Shell(host, this.screen, () => this.#draw());
+    // A click in the picture takes the focus, while the terminal still says that Ctrl-C stops its command.
+    document.addEventListener("keydown", (event) => {
+      if (shortcutOf(event) !== "interrupt" || !this.running || !place.clientHeight) return;
+      const isInField = (event.target as Element).closest("input, textarea, [contenteditable]");
+      if (!isInField && getSelection()?.type !== "Range") this.#press({ name: "interrupt" });
+    });
     if (host.outputKey) this.screen.output.keepIn(host.outputKey);
     for (const ask of ["faults", "kinds"])
       host.ask({ ask }).then(

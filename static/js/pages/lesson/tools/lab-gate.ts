@@ -39,8 +39,11 @@ export class LabGate {
     return lab.order(command, id);
   }
 
-  noteBlocked(session: string): void {
-    const { lab, run, isLooking } = this.player;
+  noteBlocked(session: string, writingSince = -Infinity): void {
+    const { lab, run, isLooking, isExperimenting, dock } = this.player;
+    // A write that arrived just after the goal had paused the lab is the first experiment.
+    if (isExperimenting && !lab.store.isPlaying && !lab.store.pace?.held && writingSince >= lab.store.liveNow())
+      dock.host.play();
     if (this.#blocked.has(session)) return;
     this.#blocked.add(session);
     // Undo is a way out of a blocked command.

@@ -52,12 +52,17 @@ export class StepFile {
   }
 
   /** Bring the learner's edits to the lesson's next lab. Earlier steps expect a step's file as it was, so its edits wait until it opens. */
-  moveEdits(fromId: string, toId: string, keepsEdits: boolean): void {
-    this.files.move(fromId, toId, (name, { isOutdated, state }) => {
-      const isInLab = this.player.run.lesson.keeps_work && state === "saved" && name !== this.player.dock.wanted.file;
-      if (!keepsEdits || isInLab) return null;
-      return this.#isStepFile(name) ? "held" : isOutdated ? null : "unsaved";
-    });
+  moveEdits(fromId: string, toId: string, keepsEdits: boolean, isUndo: boolean): void {
+    this.files.move(
+      fromId,
+      toId,
+      (name, { isOutdated, state }) => {
+        const isInLab = this.player.run.lesson.keeps_work && state === "saved" && name !== this.player.dock.wanted.file;
+        if (!keepsEdits || isInLab) return null;
+        return this.#isStepFile(name) ? "held" : isOutdated ? null : "unsaved";
+      },
+      isUndo,
+    );
   }
 
   /** Put an earlier version of a file into the editor. Return the learner's edits that it replaces, or "". */

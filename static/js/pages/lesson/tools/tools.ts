@@ -28,7 +28,6 @@ export class LessonTools extends Tools {
   /** The step that the prompt was last emptied for. */
   #promptStep = "";
   #phase = "";
-  #position = "";
   /** Whether a command has run since the learner last chose to continue. */
   #hasNewOutput = false;
   /** Whether the learner left the builder for the editor. */
@@ -45,7 +44,7 @@ export class LessonTools extends Tools {
       maySave: () => this.gate.mayChange,
       ready: () => player.waitForLab(),
       order: (command, id) => this.gate.order(command, id),
-      blocked: (session) => this.gate.noteBlocked(session),
+      blocked: (...report) => this.gate.noteBlocked(...report),
       suggest: (line) => player.coach.completions(line),
       ran: (command, hasFailed) => this.noteResult(command, hasFailed),
       sent: (line, text, { lines, status, session }) => {
@@ -157,8 +156,6 @@ export class LessonTools extends Tools {
       this.terminal?.reset(isNewLab);
       this.#promptStep = state.step;
     }
-    const isSameScreen = this.#position === state.at;
-    this.#position = state.at;
     this.#labId = state.lab.id;
     this.#phase = state.phase;
     if (this.terminal) this.#startSection(this.terminal);
@@ -172,15 +169,25 @@ export class LessonTools extends Tools {
     // A phone shows a task's picture first, and the main button opens the tool.
     const startsClosed =
       this.player.isPhone && state.phase === "do" && (!this.prompt.offered || this.build.isPreferred);
-    // An undo mustn't close the terminal under someone who has already gone on typing.
-    const isInUse =
-      this.shown === "terminal" && isSameScreen && (this.terminal?.hasTyping || this.terminal?.shell.waiting.size);
-    if (!isInUse) this.show(keepsFile ? "editor" : startsClosed ? "" : id || (keepsOutput ? "terminal" : ""));
+    this.show(keepsFile ? "editor" : startsClosed ? "" : id || (keepsOutput ? "terminal" : ""));
     if (this.prompt.line || (id === "terminal" && this.prompt.offered)) this.prompt.prefill(this.prompt.offered);
     if (file) this.file.open(file);
     // A highlight would answer a question about the output.
     const evidence = ["see", "after"].includes(state.phase) && step.do?.prints;
     this.terminal?.screen.output.point(evidence ? new RegExp(evidence, "gm") : null, state.phase === "after");
+  }
+
+  /** Move to the lab that an undo has led to. The open tool stays as it is, because the learner may be using it already. */
+  followUndo(): void {
+    const { terminal, editor, prompt, player, wanted } = this;
+    this.#labId = player.run.state.lab.id;
+    terminal?.reset(true);
+    if (terminal) this.#startSection(terminal);
+    if (wanted.id === "terminal") prompt.prefill(prompt.offered);
+    if (!editor.sender.pending.size) editor.showReport({ message: "", problems: [] });
+    if (editor.name) return;
+    if (wanted.file) this.file.open(wanted.file);
+    else if (player.challenge) this.#offerEverything(player.challenge.files[0]);
   }
 
   /** A challenge leaves the choice of tools to the learner. */
