@@ -11,7 +11,8 @@ function openTask() {
     isDoing: true, hint: 0, watch: null, playback: { isTesting: false },
     run: { place: "mount/do", phase: { solutions: [], commands: [] }, state: { lesson: "volumes", step: "mount", values: {}, controls: [] } },
     lab: { store: { commands: { all: new Map() } } },
-    dock: { editor: { name: "db.yaml", isFile: false }, files: {}, controlLines: [], host: { table: () => ({}) } },
+    controls: {},
+    dock: { editor: { name: "db.yaml", isFile: false }, files: {}, host: { table: () => ({}) } },
   };
   const coach = new Coach(player);
   coach.begin();

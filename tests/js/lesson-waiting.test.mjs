@@ -9,7 +9,7 @@ test("a wait whose lab stays paused offers to resume it", (context) => {
   context.mock.timers.enable({ apis: ["setTimeout"] });
   context.mock.method(performance, "now", () => now);
   const pace = { paused: true };
-  const player = { moment: "sixth/run", lab: { store: { pace }, order: async (command) => Object.assign(pace, command.pace) } };
+  const player = { moment: "sixth/run", lab: { store: { pace }, enter: async (command) => Object.assign(pace, command.pace) } };
   const button = () => resumeButton(player);
 
   assert.equal(button(), false);

@@ -15,7 +15,7 @@ async function startTest(context, results, played, { isMotionReduced = false, re
   Object.assign(globalThis, { matchMedia: () => ({ matches: isMotionReduced }), fetch: async () => ({ json: async () => recording }) });
   const checks = Object.entries(results).map(([id, passed]) => ({ id, passed }));
   const challenge = { tests: 0, checks, played, staged: played, graded };
-  const playback = new Playback({ challenge, run: { state: {}, phase: { slowdown } }, act: async () => {}, waitForJob: () => job.then(() => (challenge.tests += 1)) });
+  const playback = new Playback({ challenge, run: { state: {}, phase: { slowdown } }, act: async () => ({}), waitForJob: () => job.then(() => (challenge.tests += 1)) });
   playback.test();
   await flushPromises();
   const describe = () => `${playback.check}: ${checks.filter(({ id }) => !playback.isTesting || playback.passed.includes(id)).map(({ id }) => id).join(" ")}`;

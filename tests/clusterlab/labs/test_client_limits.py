@@ -34,7 +34,7 @@ def test_the_page_marks_every_lab_command_as_the_simulators() -> None:
 
 def test_the_page_knows_how_large_a_file_can_be() -> None:
     upload = (ROOT / "static/js/workspace/editor/upload.ts").read_text(encoding="utf-8")
-    lesson = (ROOT / "static/js/pages/lesson/tools.ts").read_text(encoding="utf-8")
+    lesson = (ROOT / "static/js/pages/lesson/tools/step-file.ts").read_text(encoding="utf-8")
 
     assert number("FILE_BYTES_MAX", upload) == FILES_BYTES_MAX
     assert number("SAVED_FILE_BYTES_MAX", lesson) == SAVED_FILE_BYTES_MAX
