@@ -4,6 +4,8 @@ A lesson sets its lab's pace and pauses it wherever there's something to read. T
 never for a phase that ends by itself.
 """
 
+from itertools import cycle
+
 from playwright.sync_api import expect
 
 from tests.browser.visitor import Visitor
@@ -22,6 +24,7 @@ class Learner:
 
     def __init__(self, visitor: Visitor, lesson: str = "a-node-dies") -> None:
         self.visitor, self.page, self.lesson = visitor, visitor.page, lesson
+        self._tap_places = cycle((20, 80))
         self.column = self.page.locator("#column")
         self.continue_button = self.column.locator(".main:not(.off)")
         self.page.goto(f"{visitor.site.url}/lesson/{lesson}")
@@ -101,10 +104,9 @@ class Learner:
     def tap_answer(self, letter: str) -> None:
         """Tap an answer and submit it."""
         self.column.locator(f"label:has([value={letter}])").tap()
-        self.continue_button.tap()
-        self.wait_for_server()
+        self.tap_continue()
 
     def tap_continue(self) -> None:
-        """Tap the Continue button."""
-        self.continue_button.tap()
+        """Tap the Continue button, away from the previous tap. The page ignores the second tap of a double tap."""
+        self.continue_button.tap(position={"x": next(self._tap_places), "y": 20})
         self.wait_for_server()
