@@ -179,3 +179,17 @@ test("a press that reaches the lab just after its goal has paused it still finis
 
   assert.deepEqual([player.run.state.phase, player.controls.isRunning], ["after", false]);
 });
+
+test("a save during an Undo reaches the new lab, with the text that was saved", async (context) => {
+  const { wait, settle, server, player, player: { dock } } = await openLesson(context);
+  dock.files.open({ name: "web.yaml" });
+  await wait(2_000);
+
+  player.act("undo", { name: "undo" });
+  dock.files.edit("replicas: 2");
+  dock.editor.save();
+  dock.files.edit("replicas: 2 and more");
+  await settle();
+
+  assert.deepEqual([server.effects, dock.files.text], [["undo", "replicas: 2"], "replicas: 2 and more"]);
+});

@@ -85,7 +85,7 @@ class Server {
     return argv[0] === "cut" ? { orders: [{ do: "cut", argv }] } : { argv, waits: argv[0] === "kubectl" };
   }
 
-  #apply({ id, do: verb, argv = [], session: canceled }, lab) {
+  #apply({ id, do: verb, text, argv = [text], session: canceled }, lab) {
     const session = { name: argv.at(-1), done: false, blocked: argv[1] === "drain" };
     this.#sessions.set(id, session);
     const takeEffect = () => {

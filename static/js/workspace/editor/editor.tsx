@@ -4,6 +4,7 @@ import { createRef, render } from "preact";
 import { loadChunk } from "../../core/chunks.ts";
 import { flush } from "../../core/draw.ts";
 import { keyName } from "../../core/keys.ts";
+import type { Turn } from "../../core/input-queue.ts";
 import { tracked } from "../../core/signals.ts";
 import { whenSeen } from "../../seen.js";
 import { addIngressRule, findField, fold, unfold } from "../../state/yaml-lines.js";
@@ -200,8 +201,12 @@ export class Editor {
   }
 
   async save(): Promise<void> {
-    const { files } = this;
-    const isSaved = this.name && (await files.saveOpen());
+    const { files, host } = this;
+    const [{ name }, { text }] = [files.target, files];
+    // Vim may quit before the save has had its turn.
+    files.written = text;
+    const save = (turn: Turn) => host.inLab(turn, () => files.saveOpen(name, text));
+    const isSaved = name && (await host.lab.inputs.add(save).catch((problem) => host.say(explain(problem))));
     if (isSaved && files.target.object)
       this.note(t("A copy is saved as {name}. Select Apply to change the object.", { name: files.target.name }));
   }
