@@ -60,7 +60,6 @@ def test_undo_on_a_phone_shows_no_false_time_and_keeps_the_docker_keys(visit: Vi
     for socket in held:
         socket.close()
     expect(page.get_by_text("--:--:--")).to_be_hidden()
-    learner.choose_in_menu("Terminal")
     expect(page.locator("#terminal").get_by_role("button", name="docker")).to_be_visible()
     expect(page.get_by_role("log").get_by_text("--name chat")).to_be_hidden()
 
