@@ -24,7 +24,8 @@ class Learner:
 
     def __init__(self, visitor: Visitor, lesson: str = "a-node-dies") -> None:
         self.visitor, self.page, self.lesson = visitor, visitor.page, lesson
-        self._tap_places = cycle((20, 80))
+        # Both are far from each other, from the middle, and from Hint, which may appear on the left.
+        self._tap_places = cycle((0.7, 0.9))
         self.column = self.page.locator("#column")
         self.continue_button = self.column.locator(".main:not(.off)")
         self.page.goto(f"{visitor.site.url}/lesson/{lesson}")
@@ -108,5 +109,7 @@ class Learner:
 
     def tap_continue(self) -> None:
         """Tap the Continue button, away from the previous tap. The page ignores the second tap of a double tap."""
-        self.continue_button.tap(position={"x": next(self._tap_places), "y": 20})
+        expect(self.continue_button).to_be_visible()
+        width = self.continue_button.evaluate("button => button.offsetWidth")
+        self.continue_button.tap(position={"x": width * next(self._tap_places), "y": 20})
         self.wait_for_server()
