@@ -15,7 +15,7 @@ unexport PYTHONDONTWRITEBYTECODE
 
 .PHONY: run run-python run-browser run-bytecode dev quick test test-system test-setup durations
 .PHONY: test-fast test-lint test-pages test-chromium test-bytecode
-.PHONY: check check-python check-browser fix fuzz bench golden gallery lessons lock soak
+.PHONY: check check-python check-browser fix fuzz bench compare golden gallery lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
 run:
@@ -94,6 +94,9 @@ golden: dev
 
 lessons: dev
 	@$(BIN)/python -m clusterlab.lessons.prove $(ARGS)
+
+compare: dev
+	@$(BIN)/python -m tests.real $(ARGS)
 
 gallery: dev
 	@$(BIN)/python -m tools.words

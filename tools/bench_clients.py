@@ -50,9 +50,10 @@ def measure_reads(row: Callable[..., Row]) -> Iterator[Row]:
 
 
 def measure_kubectl(row: Callable[..., Row]) -> Iterator[Row]:
-    """Time kubectl against a lab and, if KUBERNETES_BIN is set, against a real API server with the same pods."""
+    """Time kubectl against a lab and, if Kubernetes is installed, against a real API server with the same pods."""
     from tests.clients.computer import Computer
-    from tests.real import plane
+    from tests.real.plane import control_plane
+    from tests.real.programs import find_programs
     from tests.support.server.running import Visitor
 
     with (
@@ -63,11 +64,9 @@ def measure_kubectl(row: Callable[..., Row]) -> Iterator[Row]:
         folder, page = Path(name), house.open_lab()
         lab = Computer(folder / "lab", Visitor(house.url("")).kubeconfig(page.lab, page.secret))
         computers = [lab]
-        if programs := plane.programs():
-            real = plane.ControlPlane(folder, programs)
-            stack.callback(real.end)
-            real.make_namespace("bench")
-            computers.append(Computer(folder / "real", (folder / "default.conf").read_text()))
+        if find_programs():
+            real = stack.enter_context(control_plane())
+            computers.append(Computer(folder / "real", real.kubeconfig("default").read_text()))
             _copy_pods(lab, computers[1])
         for title, command in (("get pods", _get_pods), ("apply", _apply)):
             # The servers take turns, so that the machine's changing speed affects both alike.

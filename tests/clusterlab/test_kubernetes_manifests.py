@@ -1,4 +1,4 @@
-"""The manifests in deploy/kubernetes. tests/real/test_manifests.py applies them to a real control plane."""
+"""The manifests in deploy/kubernetes. `make compare` applies them to a real control plane."""
 
 import shlex
 

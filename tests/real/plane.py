@@ -1,140 +1,172 @@
-"""A real control plane on this machine's loopback, without any node.
+"""A throwaway Kubernetes control plane that listens only on 127.0.0.1."""
 
-Its programs are those of a Kubernetes release: kube-apiserver, kube-controller-manager, kube-scheduler
-and kubectl, with an etcd. KUBERNETES_BIN names their folder; else they are looked for on the PATH.
-"""
-
-import os
-import shutil
+import json
+import secrets
+import socket
+import ssl
 import subprocess
 import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass, field
+from http.client import HTTPException, HTTPResponse, HTTPSConnection
 from pathlib import Path
+from tempfile import TemporaryDirectory
+from threading import local
+from typing import Any
 
-import yaml
-from cryptography.hazmat.primitives import serialization
-from cryptography.hazmat.primitives.asymmetric import rsa
+from clusterlab.runtime.site.forking import die_with_parent
+from tests.real.programs import require_programs
 
-from clusterlab.runtime.site.supervisor import die_with_parent
-from tests.support.server.running import free_port
-
-PROGRAMS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
-TOKEN = "learner"
-PATIENCE_S = 120
-NEWER = {"KUBECTL_KYAML": "true"}
-"""What later releases of kubectl do unasked."""
+Json = dict[str, Any]
+HOST = "127.0.0.1"
+PATIENCE_S = 600
+KEEP_ALIVE_S = 60
 
 
-def programs() -> dict[str, str] | None:
-    """Return where the programs are, None if one is missing."""
-    places = os.environ.get("KUBERNETES_BIN") or os.environ["PATH"]
-    found = {name: shutil.which(name, path=places) for name in PROGRAMS}
-    return {name: path for name, path in found.items() if path} if all(found.values()) else None
+@dataclass
+class Plane:
+    """The administrator's connection to the API server."""
 
+    folder: Path
+    programs: dict[str, str]
+    port: int
+    token: str
+    processes: dict[str, subprocess.Popen[bytes]] = field(default_factory=dict)
+    _thread: local = field(default_factory=local)
 
-class Answer:
-    """What came of a line."""
+    @property
+    def url(self) -> str:
+        return f"https://{HOST}:{self.port}"
 
-    def __init__(self, stdout: str, stderr: str, status: int) -> None:
-        self.stdout, self.stderr, self.status = stdout, stderr, status
+    def open(self, method: str, path: str, body: Json | None = None) -> HTTPResponse:
+        """Send a request. If it's refused, raise an OSError whose arguments are the status and the body."""
+        # Handshakes are slow, so a thread reuses its connection unless it has been idle or failed.
+        connection, used = vars(self._thread).pop("last", (None, 0))
+        if time.time() - used > KEEP_ALIVE_S:
+            trust = ssl.create_default_context(cafile=self.folder / "tls.crt")
+            connection = HTTPSConnection(HOST, self.port, context=trust, timeout=PATIENCE_S)
+        kind = "strategic-merge-patch+json" if method == "PATCH" else "json"
+        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": f"application/{kind}"}
+        connection.request(method, path, None if body is None else json.dumps(body), headers)
+        response = connection.getresponse()
+        self._thread.last = connection, time.time()
+        if response.status >= 400:
+            raise OSError(response.status, response.read().decode())
+        return response
 
+    def send(self, method: str, path: str, body: Json | None = None) -> str:
+        """Send a request as `open` does, and return the response's body."""
+        with self.open(method, path, body) as response:
+            return response.read().decode()
 
-class ControlPlane:
-    """etcd, an API server, the controllers and the scheduler."""
+    def version(self) -> str:
+        """Return the API server's version, such as v1.34.3."""
+        return str(json.loads(self.send("GET", "/version"))["gitVersion"])
 
-    def __init__(self, folder: Path, found: dict[str, str]) -> None:
-        self.folder, self.found = folder, found
-        self.running: list[subprocess.Popen[bytes]] = []
-        store, peer, self.port = free_port(), free_port(), free_port()
-        self._write_keys()
-        own = f"http://127.0.0.1:{peer}"
-        self._start(
-            "etcd", f"--data-dir={folder}/etcd", f"--listen-client-urls=http://127.0.0.1:{store}",
-            f"--advertise-client-urls=http://127.0.0.1:{store}", f"--listen-peer-urls={own}",
-            f"--initial-advertise-peer-urls={own}", f"--initial-cluster=default={own}",
-        )  # fmt: skip
-        self._start(
-            "kube-apiserver", f"--etcd-servers=http://127.0.0.1:{store}", f"--cert-dir={folder}",
-            "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", f"--secure-port={self.port}",
-            f"--token-auth-file={folder}/tokens", "--authorization-mode=Node,RBAC",
-            f"--service-account-key-file={folder}/accounts.key",
-            f"--service-account-signing-key-file={folder}/accounts.key",
-            "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
-            "--service-cluster-ip-range=10.96.0.0/12", "--endpoint-reconciler-type=none",
-            "--allow-privileged=true",
-        )  # fmt: skip
-        self._write_config("default")
-        self._until_it_works("kubectl get --raw /readyz")
-        config = f"--kubeconfig={folder}/default.conf"
-        alone = ("--leader-elect=false", "--bind-address=127.0.0.1")
-        self._start(
-            "kube-controller-manager", config, *alone, f"--secure-port={free_port()}",
-            f"--service-account-private-key-file={folder}/accounts.key",
-        )  # fmt: skip
-        self._start("kube-scheduler", config, *alone, f"--secure-port={free_port()}")
+    def wait_for(self, path: str, is_ready: Callable[[str], bool] = bool) -> None:
+        """Wait until a path exists and its content passes a check."""
+        deadline = time.monotonic() + PATIENCE_S
+        while time.monotonic() < deadline:
+            self.check_processes()
+            with suppress(OSError, HTTPException):
+                if is_ready(self.send("GET", path)):
+                    return
+            time.sleep(0.25)
+        raise TimeoutError(f"{path} wasn't ready after {PATIENCE_S} seconds.")
 
-    def _write_keys(self) -> None:
-        key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
-        kind = serialization.PrivateFormat.PKCS8
-        text = key.private_bytes(serialization.Encoding.PEM, kind, serialization.NoEncryption())
-        (self.folder / "accounts.key").write_bytes(text)
-        (self.folder / "tokens").write_text(f'{TOKEN},learner,1,"system:masters"\n')
+    def check_processes(self) -> None:
+        """Raise an error with the end of its log if a component has exited."""
+        for name, process in self.processes.items():
+            if process.poll() is not None:
+                log = (self.folder / f"{name}.log").read_text()
+                raise RuntimeError(f"{name} exited with code {process.returncode}:\n{log[-2000:]}")
 
-    def _write_config(self, namespace: str) -> Path:
-        server = {"server": f"https://127.0.0.1:{self.port}", "insecure-skip-tls-verify": True}
-        context = {"cluster": "real", "user": "learner", "namespace": namespace}
-        path = self.folder / f"{namespace}.conf"
+    def create_namespace(self, name: str) -> None:
+        """Create a namespace that's ready for pods."""
+        self.send("POST", "/api/v1/namespaces", {"metadata": {"name": name}})
+        self.prepare_namespace(name)
+
+    def prepare_namespace(self, name: str) -> None:
+        """Wait for a namespace's default objects. Without controllers, create its ServiceAccount."""
+        path = f"/api/v1/namespaces/{name}"
+        if "kube-controller-manager" in self.processes:
+            self.wait_for(f"{path}/serviceaccounts/default")
+            self.wait_for(f"{path}/configmaps/kube-root-ca.crt")
+        else:
+            self.wait_for(path)
+            self.send("POST", f"{path}/serviceaccounts", {"metadata": {"name": "default"}})
+
+    def kubeconfig(self, namespace: str) -> Path:
+        """Write a kubeconfig that knows only this control plane, and return its path."""
+        cluster = {"server": self.url, "certificate-authority": str(self.folder / "tls.crt")}
+        context = {"cluster": "real", "user": "real", "namespace": namespace}
         config = {
-            "apiVersion": "v1",
-            "kind": "Config",
-            "clusters": [{"name": "real", "cluster": server}],
-            "users": [{"name": "learner", "user": {"token": TOKEN}}],
-            "contexts": [{"name": "real", "context": context}],
             "current-context": "real",
+            "clusters": [{"name": "real", "cluster": cluster}],
+            "contexts": [{"name": "real", "context": context}],
+            "users": [{"name": "real", "user": {"token": self.token}}],
         }
-        path.write_text(yaml.safe_dump(config))
+        path = self.folder / f"{namespace}.kubeconfig"
+        path.write_text(json.dumps(config))
         return path
 
-    def _start(self, name: str, *flags: str) -> None:
-        with (self.folder / f"{name}.log").open("wb") as log:
-            argv = [self.found[name], *flags]
-            self.running.append(
-                subprocess.Popen(
-                    argv, stdout=log, stderr=log, cwd=self.folder, preexec_fn=die_with_parent
-                )
+
+@contextmanager
+def control_plane(*, api_only: bool = False) -> Iterator[Plane]:
+    """Run the components with their default timers. `api_only` starts just etcd and the API server."""
+    programs = require_programs()
+    with TemporaryDirectory() as folder, ExitStack() as stack:
+        port, *others = _free_ports(3)
+        etcd, peer = (f"http://{HOST}:{each}" for each in others)
+        plane = Plane(Path(folder).resolve(), programs, port, secrets.token_hex())
+
+        def start(command: str) -> None:
+            name, *flags = command.split()
+            log = stack.enter_context((plane.folder / f"{name}.log").open("w"))
+            # The user's environment could point a component at another cluster.
+            process = subprocess.Popen(
+                [programs[name], *flags],
+                cwd=folder,
+                env={"HOME": folder},
+                stdout=log,
+                stderr=log,
+                preexec_fn=die_with_parent,
             )
+            plane.processes[name] = stack.enter_context(process)
+            stack.callback(process.kill)
 
-    def _until_it_works(self, line: str) -> None:
-        end = time.monotonic() + PATIENCE_S
-        while self.typed(line, "default").status:
-            assert time.monotonic() < end, f"still fails: {line}; logs are in {self.folder}"
-            time.sleep(0.2)
+        _write_credentials(plane)
+        start(f"""etcd --listen-client-urls={etcd} --advertise-client-urls={etcd}
+            --listen-peer-urls={peer} --initial-advertise-peer-urls={peer}
+            --initial-cluster=default={peer}""")
+        start(f"""kube-apiserver --etcd-servers={etcd} --bind-address={HOST} --secure-port={port}
+            --advertise-address={HOST} --endpoint-reconciler-type=none --allow-privileged
+            --tls-cert-file=tls.crt --tls-private-key-file=tls.key --token-auth-file=tokens.csv
+            --feature-gates=SizeBasedListCostEstimate=false
+            --authorization-mode=Node,RBAC --service-cluster-ip-range=10.96.0.0/12
+            --service-account-key-file=tls.key --service-account-signing-key-file=tls.key
+            --service-account-issuer=https://kubernetes.default.svc.cluster.local""")
+        plane.wait_for("/readyz")
+        if not api_only:
+            # On a busy machine, a leader would miss a renewal and exit.
+            config = plane.kubeconfig("kube-system").name
+            common = f"--kubeconfig={config} --secure-port=0 --leader-elect=false"
+            start(f"kube-scheduler {common}")
+            start(f"""kube-controller-manager {common} --root-ca-file=tls.crt
+                --service-account-private-key-file=tls.key --flex-volume-plugin-dir=flex""")
+        plane.prepare_namespace("default")
+        yield plane
 
-    def make_namespace(self, name: str) -> None:
-        """Make a namespace, and wait until pods could be made in it."""
-        self.typed(f"kubectl create namespace {name}", "default")
-        self._until_it_works(f"kubectl get serviceaccount default --namespace={name}")
 
-    def typed(self, line: str, namespace: str) -> Answer:
-        """Let a shell run a line in a folder that belongs to the namespace."""
-        home = self.folder / f"home-{namespace}"
-        home.mkdir(exist_ok=True)
-        config = self.folder / f"{namespace}.conf"
-        if not config.exists():
-            self._write_config(namespace)
-        path = f"{Path(self.found['kubectl']).parent}{os.pathsep}{os.environ['PATH']}"
-        came = subprocess.run(
-            ["bash", "-c", line],
-            env={"PATH": path, "HOME": str(home), "KUBECONFIG": str(config), **NEWER},
-            cwd=home,
-            capture_output=True,
-            text=True,
-            stdin=subprocess.DEVNULL,
-            timeout=PATIENCE_S,
-        )
-        return Answer(came.stdout, came.stderr, came.returncode)
+def _free_ports(count: int) -> list[int]:
+    with ExitStack() as stack:
+        servers = [stack.enter_context(socket.create_server((HOST, 0))) for _ in range(count)]
+        return [server.getsockname()[1] for server in servers]
 
-    def end(self) -> None:
-        """Stop all programs, the store last."""
-        for each in reversed(self.running):
-            each.terminate()
-            each.wait()
+
+def _write_credentials(plane: Plane) -> None:
+    (plane.folder / "tokens.csv").write_text(f"{plane.token},kubernetes-admin,1,system:masters\n")
+    command = f"""openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=throwaway
+        -addext subjectAltName=IP:{HOST} -keyout tls.key -out tls.crt"""
+    subprocess.run(command.split(), cwd=plane.folder, capture_output=True, check=True)
