@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.manual import PAGES
 from tests.support.server.running import PATIENCE_S, ROOT, Visitor, free_port
-from tests.tools.test_docs import PAGES
 from tools.version import version
 
 pytestmark = pytest.mark.slow

@@ -6,9 +6,8 @@ import pytest
 
 from tests.fuzz import labs, swarm
 from tests.fuzz.planted import BUGS, DIRECTED_BUGS, LAB_BUGS, SILENT_BUGS, Patch, plant
-from tests.laws.test_raft_laws import assert_agree
 from tests.simulation.raft import test_paper
-from tests.support.engine.raft_worlds import SmallWorld
+from tests.support.engine.raft_worlds import SmallWorld, assert_agree
 
 SEEDS_OF_RAFT = 200
 SEEDS_OF_LABS = 40

@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 
 from simulation.kube.etcd.state import RaftGroupState
 from tests.support.engine.raft_judge import Judge
-from tests.support.engine.raft_worlds import SmallWorld
+from tests.support.engine.raft_worlds import SmallWorld, assert_agree
 
 Step = tuple[str, int, int, int]
 
@@ -72,30 +72,6 @@ def do(world: SmallWorld, number: int, step: Step, look: Callable[[], None] | No
         case "hand":
             world.consensus.transfer(one, world.now)
     world.pass_time(wait, look)
-
-
-def memory(world: SmallWorld) -> dict[str, bytes]:
-    """Everything each member knows, after any silence has been brought up to date."""
-    world.consensus.links_changed(world.now)
-    instances = world.consensus.state.instances
-    return {name: msgspec.msgpack.encode(instance.member) for name, instance in instances.items()}
-
-
-def in_flight(world: SmallWorld) -> list[tuple[str, str, str, int, int]]:
-    """What is on the wires, whatever its numbers."""
-    return sorted(
-        (m.sender, m.to, m.kind.value, flight.sent, flight.arrives)
-        for flight in world.consensus.state.flights.values()
-        for m in [flight.message]
-    )
-
-
-def assert_agree(fast: SmallWorld, slow: SmallWorld) -> None:
-    assert fast.applied == slow.applied
-    assert (fast.changes, fast.restored) == (slow.changes, slow.restored)
-    assert fast.consensus.rows(fast.now) == slow.consensus.rows(slow.now)
-    assert memory(fast) == memory(slow)
-    assert in_flight(fast) == in_flight(slow)
 
 
 LAWFUL = settings(max_examples=50)

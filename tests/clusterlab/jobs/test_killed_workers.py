@@ -19,13 +19,13 @@ from clusterlab.practice import attempts
 from clusterlab.practice.models import GRADED
 from clusterlab.runtime import keys
 from clusterlab.runtime.models import Lab
-from tests.clusterlab.classroom.live.test_goals import GOAL, work
-from tests.clusterlab.test_trace import scale_pay
 from tests.support.server.author import FILES, Author
 from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.chaos import NODES, Owner
 from tests.support.server.classroom import Hall
+from tests.support.server.hand_outs import GOAL, work
 from tests.support.server.learner import Learner
+from tests.support.server.traces import scale_pay
 
 pytestmark = [
     pytest.mark.slow,

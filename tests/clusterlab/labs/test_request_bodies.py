@@ -1,8 +1,6 @@
 """Bodies of requests are bounded before anything reads them."""
 
-import asyncio
 import json
-from typing import Any
 
 import pytest
 from channels.testing import HttpCommunicator
@@ -13,34 +11,10 @@ from clusterlab.asgi import application
 from clusterlab.content.sheets.limits import SHEET_LETTERS_MAX
 from clusterlab.labs import limits, protocol
 from simulation.kernel.reasons import Refused
+from tests.support.server.request_bodies import asked
 from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
-
-
-async def asked(
-    length: bytes | None, chunks: list[bytes], path: str = "/nowhere"
-) -> tuple[int, int]:
-    """Post a body, and return the status and how many chunks of it were taken."""
-    headers = [(b"host", b"localhost")]
-    if length is not None:
-        headers.append((b"content-length", length))
-    scope = {
-        "type": "http", "method": "POST", "path": path, "query_string": b"", "headers": headers,
-        "server": ("localhost", 80), "client": ("127.0.0.1", 9),
-    }  # fmt: skip
-    left, sent = list(chunks), []
-
-    async def receive() -> dict[str, Any]:
-        if not left:
-            await asyncio.Event().wait()
-        return {"type": "http.request", "body": left.pop(0), "more_body": bool(left)}
-
-    async def send(message: dict[str, Any]) -> None:
-        sent.append(message)
-
-    await application(scope, receive, send)
-    return sent[0]["status"], len(chunks) - len(left)
 
 
 async def test_a_body_that_says_it_is_large_is_not_read() -> None:

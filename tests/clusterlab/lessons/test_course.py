@@ -14,11 +14,11 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, missed_questions
 from clusterlab.lessons.runs.task_outcomes import SOLVED
 from tests.browser.screen_checker import LAYOUTS, ScreenChecker, open_screen_checker
-from tests.clusterlab.lessons.model_student import ModelStudent, RecordingLearner
 from tests.mistakes.sample import check_sample
 from tests.support.coach_cases import check_steps
 from tests.support.coaching import Call, start_coach
 from tests.support.server.courses import enroll, new_course
+from tests.support.server.model_student import ModelStudent, RecordingLearner
 from tools.machine import find_chromium, headless_shell
 from tools.vendor import find_node
 

@@ -19,7 +19,6 @@ from clusterlab.courses.models import (
     Course,
     LessonRecord,
     Student,
-    Submission,
 )
 from clusterlab.jobs import lease
 from clusterlab.jobs.limits import LEASE_S
@@ -31,26 +30,14 @@ from clusterlab.practice.models import PRACTICE, Attempt
 from tests.support.server.candidate import run_jobs
 from tests.support.server.courses import assign, staff_client
 from tests.support.server.fake_lms import LEARNER, hidden
+from tests.support.server.lms_scores import earn, linked_submission
 
 CANVAS = "https://canvas.instructure.com/lti/submission"
-
-
-def linked_submission(lms, *roles, **more):
-    lms.launch("Student 01", LEARNER, *roles, **more)
-    student = Student.objects.latest("id")
-    assignment = assign(student.course)
-    lms.launch("Student 01", LEARNER, *roles, key=lms.pick(assignment, **more), **more)
-    return Submission.objects.create(student=student, assignment=assignment)
 
 
 @pytest.fixture
 def submission(lms):
     return linked_submission(lms)
-
-
-def earn(submission, share):
-    submission.scores = {"fix-a-service": [[share, dates.now().timestamp()]]}
-    submission.save()
 
 
 def test_only_the_latest_score_is_sent_and_only_once(lms, submission):

@@ -4,10 +4,9 @@ import pytest
 
 from clusterlab.courses.models import Student
 from clusterlab.lti import jobs
-from tests.clusterlab.courses.lifecycle.test_trash import REMOVALS
-from tests.clusterlab.lti.test_queue import earn, linked_submission
-from tests.support.server.courses import staff_client
+from tests.support.server.courses import REMOVALS, staff_client
 from tests.support.server.fake_lms import LEARNER
+from tests.support.server.lms_scores import earn, linked_submission
 
 
 @pytest.mark.parametrize("name", REMOVALS)

@@ -5,7 +5,7 @@ from django.core.management import CommandError, call_command
 
 from clusterlab.replays import ready_made
 from simulation.replay.recorder import ReplayRecorder
-from tests.clusterlab.replays.pages import commands, endings, output, unpack
+from tests.support.server.replay_pages import commands, endings, output, unpack
 
 pytestmark = pytest.mark.slow
 

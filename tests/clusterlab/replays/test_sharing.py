@@ -26,11 +26,11 @@ from clusterlab.runtime.storage.database import DatabaseUnavailable
 from simulation.lab.genesis import ENGINE
 from simulation.replay import limits as replay_limits
 from simulation.replay.recorder import ReplayRecorder
-from tests.clusterlab.replays.pages import commands, endings, output, unpack
 from tests.support.server.assignments import new_attempt
 from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.classroom import DEMO, Hall, an_instructor
 from tests.support.server.courses import INSTRUCTOR, enroll, new_course
+from tests.support.server.replay_pages import commands, endings, output, unpack
 
 pytestmark = pytest.mark.django_db(transaction=True)
 IDS = count()

@@ -8,7 +8,7 @@ from simulation.chaos.manifests.reading import read_manifests
 from simulation.chaos.report import KINDS, Rules
 from simulation.chaos.trial import run_failure
 from simulation.chaos.wording import Wording
-from tests.simulation.chaos import weak_apps as apps
+from tests.support.engine import weak_apps as apps
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from itertools import takewhile
 import yaml
 
 from simulation.chaos.text_report import format_report
-from tests.simulation.chaos import weak_apps as apps
+from tests.support.engine import weak_apps as apps
 
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Pod")
 BUDGET, CLAIM = "PodDisruptionBudget", "PersistentVolumeClaim"

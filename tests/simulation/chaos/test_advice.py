@@ -7,10 +7,10 @@ import yaml
 
 from simulation.chaos.annotations import ACCEPT
 from simulation.chaos.text_report import format_report
-from tests.simulation.chaos import weak_apps as apps
 from tests.simulation.chaos.learner import follow_advice
-from tests.simulation.chaos.test_false_passes import UNKNOWN, database
 from tests.support.cases import sample_every
+from tests.support.engine import weak_apps as apps
+from tests.support.engine.weak_apps import UNKNOWN, database
 
 pytestmark = pytest.mark.slow
 

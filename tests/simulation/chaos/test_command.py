@@ -11,7 +11,7 @@ import yaml
 from clusterlab.__main__ import main
 from simulation.chaos import limits
 from simulation.chaos.sentences import LESSONS, SENTENCES
-from tests.simulation.chaos import weak_apps as apps
+from tests.support.engine import weak_apps as apps
 
 SOUND = yaml.safe_dump_all(apps.site(), sort_keys=False)
 

@@ -7,13 +7,12 @@ from simulation.chaos.planning import plan_test
 from simulation.chaos.report import Rules
 from simulation.chaos.trial import run_failure
 from simulation.chaos.wording import Wording
-from tests.simulation.chaos import weak_apps as apps
-from tests.simulation.chaos.test_measurement import lab
-from tests.simulation.chaos.weak_apps import causes
+from tests.support.engine import weak_apps as apps
+from tests.support.engine.snapshots import lab
+from tests.support.engine.weak_apps import UNKNOWN, causes, database
 
 pytestmark = pytest.mark.slow
 
-UNKNOWN = "ghcr.io/example/ledger:2"
 SLOW = {"image": apps.SLOW_START, "container": {"readinessProbe": None}}
 
 
@@ -206,12 +205,6 @@ def test_a_grade_ignores_annotations_and_suggests_no_fixes(is_graded, status):
 def test_a_port_that_an_unknown_image_does_not_declare_gets_a_warning(run):
     objects = [apps.deployment(image=UNKNOWN), apps.service(ports=[{"port": 80}])]
     assert "Check `targetPort`" in run(objects, "rollout")["warnings"][0]
-
-
-def database(replicas=1, image="example/mongo:7", path="/data/db", container={}, **spec):
-    mounts = {"readinessProbe": None, "volumeMounts": [{"name": "d", "mountPath": path}]}
-    pod = {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "app"}}]}
-    return [apps.deployment(replicas, image, mounts | container, pod, **spec), apps.CLAIM]
 
 
 def test_two_database_pods_cannot_share_a_directory(run):

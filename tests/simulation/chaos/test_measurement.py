@@ -8,17 +8,10 @@ from simulation.chaos.planning import plan_test
 from simulation.chaos.report import KINDS, Outage, Rules, overall_status, reason
 from simulation.chaos.trial import record_failure, run_failure
 from simulation.lab.conditions.totals import PARTS
-from simulation.scenarios.player import genesis_of
-from simulation.scenarios.runner import Runner, Snapshot, first_snapshot
-from simulation.scenarios.script import parse_script
+from simulation.scenarios.runner import Runner
+from tests.support.engine.snapshots import lab
 
 PAY = "default/Deployment/pay"
-
-
-def lab(*commands, scenario="default"):
-    runner = Runner(first_snapshot(genesis_of(parse_script(f"# scenario: {scenario}"))).thaw())
-    runner.run(list(commands))
-    return Snapshot.of(runner.lab)
 
 
 def prepare(snapshot, kinds=KINDS, **rules):

@@ -12,7 +12,7 @@ from simulation.chaos.manifests.reading import read_manifests
 from simulation.chaos.placement_rules import HOST, PREFERRED, REQUIRED, ZONE
 from simulation.chaos.report import App, Plan, Rules, reason
 from simulation.scenarios.runner import TooMuchWork
-from tests.simulation.chaos import weak_apps as apps
+from tests.support.engine import weak_apps as apps
 
 
 @pytest.fixture

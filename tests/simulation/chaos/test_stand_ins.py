@@ -4,8 +4,8 @@ import pytest
 
 from simulation.chaos import limits
 from simulation.chaos.manifests.cluster_size import size_cluster
-from tests.simulation.chaos import weak_apps as apps
-from tests.simulation.chaos.weak_apps import causes
+from tests.support.engine import weak_apps as apps
+from tests.support.engine.weak_apps import causes
 
 
 def with_claim(**spec):

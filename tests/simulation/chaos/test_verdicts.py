@@ -4,8 +4,8 @@ import pytest
 
 from simulation.chaos.command import try_manifests
 from simulation.chaos.report import KINDS
-from tests.simulation.chaos import weak_apps as apps
-from tests.simulation.chaos.weak_apps import causes
+from tests.support.engine import weak_apps as apps
+from tests.support.engine.weak_apps import causes
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 
 ANSWER = re.compile(
     r"^\$ (?P<line>.*)\n(?P<said>(?:(?!\$ ).*\n)*?)\[(?P<status>\d+)\]\n", re.MULTILINE

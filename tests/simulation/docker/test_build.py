@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.lab.lab import Lab
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 
 FILES = {
     "index.html": "<p>mine</p>\n",

@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.lab.lab import Lab
-from tests.simulation.docker.person import Person, new_lab
+from tests.support.engine.docker_user import Person, new_lab
 
 COUNTER = "i=0; while true; do i=$((i+1)); echo tick $i; echo $i > /data/count; sleep 1; done"
 

@@ -14,7 +14,7 @@ from simulation.lab.lab import Lab
 from simulation.lab.terminal_input import handle_line
 from simulation.lab.upgrade import upgrade_world
 from simulation.terminal.programs.urls import redirect_target
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 
 
 @pytest.fixture(scope="module")

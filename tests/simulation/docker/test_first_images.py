@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kernel.units import MINUTE
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 from tests.support.engine.images import page, publish, run
 from tests.support.engine.terminals import a_lab, typed
 

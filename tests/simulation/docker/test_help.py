@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.docker.parser import VERBS
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 
 PAGES = {*VERBS} - {"prune"} | {"container prune", "image prune", "system prune"}
 

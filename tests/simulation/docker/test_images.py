@@ -1,7 +1,7 @@
 """Images: built in layers, sent layer by layer, and told apart from what runs."""
 
 from simulation.lab.lab import Lab
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 
 CHANGE = "sed -i 's/version 1/version 2/' shop.py"
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from simulation.lab.terminal_input import handle_line
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 
 WORDPRESS = (
     "-e WORDPRESS_DB_HOST=db -e WORDPRESS_DB_USER=root -e WORDPRESS_DB_PASSWORD=secret wordpress"

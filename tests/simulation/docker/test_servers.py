@@ -4,7 +4,7 @@ import pytest
 
 from simulation.lab.lab import RefusedCommand
 from simulation.projection.frame import FrameFolder
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 
 
 def test_a_dead_server_takes_its_containers_along_until_somebody_starts_them_elsewhere():

@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kernel.messages import message
-from tests.simulation.docker.person import Person
+from tests.support.engine.docker_user import Person
 
 
 @pytest.fixture(scope="module")

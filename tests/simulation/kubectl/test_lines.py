@@ -3,35 +3,16 @@
 It works; or kubectl's own error; or "is not simulated in ClusterLab". The lines are in lines.txt.
 """
 
-from pathlib import Path
 from random import Random
 
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
+from tests.support.engine.kubectl_lines import ELSEWHERE, ERROR, LINES, WORKS
 from tests.support.engine.lines_files import FILES
 from tests.support.engine.terminals import Typed, a_lab, typed
 
 NOT_HERE = ("not simulated in ClusterLab", "is not available in this terminal")
-WORKS, ERROR, ELSEWHERE = "works", "error", "elsewhere"
-
-
-def _lines() -> list[tuple[str, str, str]]:
-    """Return (answer, line, first line of the error)."""
-    found: list[tuple[str, str, str]] = []
-    answer = ""
-    for line in (Path(__file__).parent / "lines.txt").read_text().splitlines():
-        if line.startswith("== "):
-            words = {"it works": WORKS, "kubectl's own": ERROR, "not simulated": ELSEWHERE}
-            answer = next(each for start, each in words.items() if line[3:].startswith(start))
-        elif line.startswith("    "):
-            found[-1] = (*found[-1][:2], line.strip())
-        elif line and not line.startswith("#"):
-            found.append((answer, line, ""))
-    return found
-
-
-LINES = _lines()
 
 
 def _answer(came: Typed) -> str:

@@ -9,7 +9,7 @@ from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import content_of
-from tests.simulation.lab.test_facts import newborn
+from tests.support.engine.snapshots import newborn
 
 
 def a_lab() -> Lab:

@@ -7,8 +7,7 @@ from simulation.kube.controllers.garbage_collector import GarbageCollector
 from simulation.kube.controllers.volume.ephemeral import EphemeralVolumeController
 from simulation.lab.lab import Lab
 from tests.fuzz.ownership import assert_no_garbage
-from tests.simulation.kube.controllers.test_reused_names import lab_with
-from tests.support.engine.owners import run
+from tests.support.engine.owners import lab_with, run
 from tests.support.engine.terminals import a_lab, typed
 
 

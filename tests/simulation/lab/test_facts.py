@@ -7,16 +7,9 @@ import pytest
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
 from simulation.lab.conditions.observer import Observer, Watch
-from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
-from simulation.scenarios.catalogue import content_of
 from simulation.terminal.terminal import run_read_only as run
-
-
-@cache
-def newborn() -> tuple[Genesis, bytes]:
-    genesis = Genesis(7, "default", content_of("default"), 1_700_000_000)
-    return genesis, Lab.create(genesis).freeze()
+from tests.support.engine.snapshots import newborn
 
 
 @cache

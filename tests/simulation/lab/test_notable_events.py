@@ -7,7 +7,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.store.ledger import Ledger
 from simulation.lab.lab import Lab
 from simulation.lab.notable_events import is_notable
-from tests.simulation.lab.test_step_limit import a_lab, kubectl, order
+from tests.support.engine.calm_lab import a_lab, kubectl, order
 
 
 def notable(lab: Lab, seconds: int) -> list[str]:

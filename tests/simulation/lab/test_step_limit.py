@@ -3,14 +3,9 @@
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.lab import commands
 from simulation.lab import lab as lab_module
-from simulation.lab.genesis import Genesis
-from simulation.lab.lab import Lab
-from simulation.scenarios.catalogue import DEFAULT, content_of
-from tests.support.engine.terminals import open_lab
+from tests.support.engine.calm_lab import a_lab, kubectl, order
 
-BORN_AT = 1_763_942_400
 SLOW = """
 apiVersion: v1
 kind: Pod
@@ -21,23 +16,6 @@ spec:
     image: shop.local/web:1.0
     readinessProbe: {httpGet: {path: /, port: 80}, initialDelaySeconds: DELAY}
 """
-
-
-def a_lab() -> Lab:
-    """Return a lab that has been calm for a while."""
-    lab = open_lab(Genesis(7, DEFAULT, content_of(DEFAULT), BORN_AT))
-    lab.advance(lab.now + 10 * SECOND)
-    return lab
-
-
-def order(lab: Lab, **body: object) -> None:
-    """Have something done to a lab."""
-    lab.submit(commands.parse(body), f"order {lab.now}", "tester")
-
-
-def kubectl(lab: Lab, line: str) -> None:
-    """Type a line."""
-    order(lab, do="kubectl", argv=["kubectl", *line.split()], files={})
 
 
 def test_in_a_calm_lab_no_step_leads_anywhere() -> None:

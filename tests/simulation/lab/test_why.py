@@ -5,15 +5,12 @@ from typing import Any
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.lab import commands, queries
+from simulation.lab import queries
 from simulation.lab.lab import Lab
+from tests.support.engine.calm_lab import do
 from tests.support.engine.journals import opened
 
 SHOP = "shop.local/"
-
-
-def do(lab: Lab, actor: str = "link:me", **command: Any) -> None:
-    lab.submit(commands.parse(command), f"c{lab.world.ledger.next_id}", actor)
 
 
 def why(lab: Lab, key: str) -> list[dict[str, Any]]:

@@ -6,8 +6,8 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_ready
 from simulation.lab import queries
 from simulation.lab.inspect.new_app import SUGGESTED_IMAGES
-from tests.simulation.lab.test_download import BLOG, apply, run
 from tests.support.engine.journals import opened
+from tests.support.engine.workload_buttons import BLOG, apply, run
 
 
 def history(lab, kind, key):

@@ -10,7 +10,6 @@ import yaml
 
 from simulation.lab.catalogs import REASONS
 from simulation.lab.genesis import Genesis
-from simulation.projection import deltas
 from simulation.projection.frame import FrameFolder
 from simulation.projection.limits import PROBLEMS_MAX
 from simulation.projection.problems import pod_index
@@ -19,38 +18,8 @@ from simulation.scenarios.player import CREATED_AT, Player
 from simulation.scenarios.script import parse_script
 from tests.support.engine import problem_cases as cases
 from tests.support.engine.problem_cases import CASES, deployment, manifest, play, script
+from tests.support.engine.problem_viewer import Viewer, say
 from tests.support.engine.terminals import a_lab, open_lab, typed
-
-
-class Viewer:
-    """Follows a lab through deltas, as the page does."""
-
-    def __init__(self, lab=None):
-        self.lab = lab or a_lab()
-        self.folder = FrameFolder(self.lab)
-        self.folder.subscribe(["problems"])
-        self.tables = self.folder.snapshot()
-        self.seen = []
-
-    @property
-    def problems(self):
-        return self.tables.get("problem", {})
-
-    def look(self):
-        self.tables = deltas.apply(self.tables, self.folder.delta()[0])
-        self.seen.append(self.problems)
-
-    def play(self, *steps):
-        self.seen = []
-        play(self.lab, steps, self.look)
-        assert self.problems == Viewer(self.lab).problems
-
-    def sentences(self):
-        return [say(each["reason"]) for each in self.problems.values()]
-
-
-def say(reason):
-    return REASONS[reason["key"]].format_map(reason["params"])
 
 
 def case_param(name):

@@ -8,10 +8,10 @@ from simulation.kernel.units import SECOND
 from simulation.lab.genesis import Genesis
 from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
-from tests.simulation.projection import test_apps
-from tests.simulation.projection.test_problems import Viewer
+from tests.support.engine import apps_viewer
 from tests.support.engine.images import publish
 from tests.support.engine.problem_cases import claim, deployment, manifest, play, script
+from tests.support.engine.problem_viewer import Viewer
 from tests.support.engine.requests import describe, failure, follow
 from tests.support.engine.terminals import a_lab, open_lab, typed
 
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.slow
 
 
 def test_only_apps_that_the_lab_assumes_to_work_are_marked():
-    viewer = test_apps.Viewer(a_lab())
+    viewer = apps_viewer.Viewer(a_lab())
 
     def marked():
         return {row["name"] for row in viewer.rows.values() if row["assumed_pod"]}

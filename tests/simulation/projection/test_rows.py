@@ -6,7 +6,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.projection.rows import pod_row, service_rows
-from tests.simulation.kube.network.test_loopback import TWO
+from tests.support.engine.pods import TWO
 from tests.support.engine.terminals import a_lab, lab, typed
 
 

@@ -11,7 +11,7 @@ from simulation.trace import limits
 from simulation.trace.diagram import trace_action
 from simulation.trace.forecast import mark_forecast
 from simulation.trace.replay import Journaled
-from tests.simulation.chaos.test_measurement import lab
+from tests.support.engine.snapshots import lab
 
 SCALE = "kubectl scale deployment pay --replicas=2"
 

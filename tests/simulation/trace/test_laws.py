@@ -11,7 +11,7 @@ from simulation.scenarios.runner import Runner
 from simulation.terminal.steps import fold
 from simulation.trace.diagram import COMPONENTS, trace_action
 from simulation.trace.replay import Journaled, Replay
-from tests.simulation.chaos.test_measurement import lab
+from tests.support.engine.snapshots import lab
 
 ACTIONS = (
     "kubectl scale deployment {app} --replicas={count}",

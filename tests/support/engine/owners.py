@@ -4,7 +4,8 @@ import json
 
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab.lab import Lab
-from tests.support.engine.terminals import typed
+from tests.fuzz.races import manifests
+from tests.support.engine.terminals import a_lab, typed
 
 MISSING = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "missing", "uid": "no such uid"}
 
@@ -24,3 +25,9 @@ def reference(lab: Lab, target: str) -> dict[str, str]:
 def set_owners(lab: Lab, target: str, *owners: dict[str, str]) -> None:
     patch = json.dumps({"metadata": {"ownerReferences": owners}})
     run(lab, f"kubectl patch {target} --type=merge -p '{patch}'")
+
+
+def lab_with(kind: str) -> Lab:
+    lab = a_lab()
+    run(lab, f"kubectl apply -f - <<END\n{manifests(kind)}\nEND", wait=MINUTE)
+    return lab

@@ -93,3 +93,14 @@ def probe(*words):
 
 def status(lab, name):
     return " ".join(typed(lab, f"kubectl get pod {name} --no-headers").stdout.split()[1:3])
+
+
+TWO = """\
+apiVersion: v1
+kind: Pod
+metadata: {name: two}
+spec:
+  containers:
+    - {name: first, image: nginx}
+    - {name: second, image: redis}
+"""

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from typing import Any
 
+import msgspec
+
 from simulation.containers.images.catalog import ImageCatalog
 from simulation.kernel.dice import Dice
 from simulation.kernel.timeline import Phase, Timeline
@@ -151,3 +153,27 @@ class SmallWorld:
             self.consensus.power_off(name, self.now)
         else:
             self.consensus.power_on(name, self.now)
+
+
+def memory(world: SmallWorld) -> dict[str, bytes]:
+    """Everything each member knows, after any silence has been brought up to date."""
+    world.consensus.links_changed(world.now)
+    instances = world.consensus.state.instances
+    return {name: msgspec.msgpack.encode(instance.member) for name, instance in instances.items()}
+
+
+def in_flight(world: SmallWorld) -> list[tuple[str, str, str, int, int]]:
+    """What is on the wires, whatever its numbers."""
+    return sorted(
+        (m.sender, m.to, m.kind.value, flight.sent, flight.arrives)
+        for flight in world.consensus.state.flights.values()
+        for m in [flight.message]
+    )
+
+
+def assert_agree(fast: SmallWorld, slow: SmallWorld) -> None:
+    assert fast.applied == slow.applied
+    assert (fast.changes, fast.restored) == (slow.changes, slow.restored)
+    assert fast.consensus.rows(fast.now) == slow.consensus.rows(slow.now)
+    assert memory(fast) == memory(slow)
+    assert in_flight(fast) == in_flight(slow)

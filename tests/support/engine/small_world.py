@@ -268,3 +268,12 @@ def a_pod(name: str, on: str = "worker-1", image: str = "nginx:1.27", **changes:
         metadata=ObjectMeta(name=name, namespace="default", labels=labels),
         spec=PodSpec(containers=(container,), node_name=on, **changes),
     )
+
+
+def state_of(world: SmallWorld, name: str) -> str:
+    status = world.pod(name).status.container_statuses[0]
+    if status.state.waiting is not None:
+        return status.state.waiting.reason
+    if status.state.terminated is not None:
+        return status.state.terminated.reason
+    return "Running"

@@ -39,3 +39,10 @@ def enroll(course, name="Student 01", school_id=""):
 def assign(course, kind=TASKS, items=("fix-a-service",), due_in_days=7, **more):
     fields = {"title": "Homework", "points": 10, "due_at": dates.now() + timedelta(due_in_days)}
     return Assignment.objects.create(course=course, kind=kind, items=list(items), **fields | more)
+
+
+REMOVALS = {
+    "student": ("people/{student}/drop", "people/{student}/reinstate"),
+    "assignment": ("assignments/{work}/delete", "assignments/{work}/restore"),
+    "course": ("delete", "restore"),
+}

@@ -3,6 +3,8 @@
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs.lifecycle import open_lab
+from clusterlab.runtime.storage.database import Storage
+from tests.support.server.running import PATIENCE_S
 
 
 def a_hosted_lab() -> tuple[Host, HostedLab]:
@@ -10,3 +12,10 @@ def a_hosted_lab() -> tuple[Host, HostedLab]:
     host = Host("a")
     host._take(lab.id)
     return host, host.labs[lab.id]
+
+
+def wait_for(database: Storage) -> None:
+    """Wait until an act that took too long has ended."""
+    under_way = database._under_way
+    if under_way is not None:
+        under_way.exception(PATIENCE_S)

@@ -6,34 +6,17 @@ import pytest
 
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import lab_files, recording
-from clusterlab.classroom.models import LibraryFile
 from clusterlab.content.sheets import loader
-from clusterlab.runtime.messaging import mailbox
 from simulation.lab.commands.files import file_version
 from simulation.lab.terminal_input import handle_line
-from tests.support.server.classroom import Hall, ids
+from tests.support.server.classroom import Hall
+from tests.support.server.saved_demos import NOTE, press, save
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-NOTE = (
-    "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: note}\ndata:\n  text: |\n    END\n    cue\n"
-)
-
-
-def press(hall, command, seconds=3):
-    """Send a command as the instructor's lab page does, and let some time pass."""
-    link = hall.room.link
-    mailbox.post(link.lab_id, mailbox.Message("command", f"c{next(ids)}", link.actor, "", command))
-    for _ in range(seconds):
-        hall.serve(seconds=1)
 
 
 def output(hall, line):
     return handle_line(hall.hosted.universe, line)["stdout"]
-
-
-def save(hall):
-    assert hall.browser.post(f"/class/{hall.id}/save").status_code == 302
-    return LibraryFile.objects.latest("changed_at").text
 
 
 def teach(text):

@@ -11,15 +11,9 @@ from clusterlab.jobs.limits import LEASE_S
 from tests.support.server.author import run_in_lab
 from tests.support.server.candidate import run_jobs
 from tests.support.server.classroom import Hall, an_instructor
+from tests.support.server.hand_outs import GOAL, work
 
 pytestmark = pytest.mark.django_db(transaction=True)
-
-GOAL = {"kind": "ready", "app": "hello", "count": 1}
-
-
-def work(hall, student, *lines):
-    lab = student.post(f"/class/{hall.id}/own").url.split("/")[2].partition("?")[0]
-    run_in_lab(hall.host, lab, *lines)
 
 
 def finished(hall):

@@ -13,10 +13,10 @@ from clusterlab.runtime.messaging.api_protocol import Envelope, request_message
 from clusterlab.runtime.messaging.status_reports import Reporter
 from simulation.lab import commands
 from simulation.lab.commands.api import ApiCall
-from tests.clusterlab.classroom.library.test_saved_demos import NOTE, press, save
 from tests.support.engine.api_client import build_request
 from tests.support.server.classroom import Hall
 from tests.support.server.learner import Learner
+from tests.support.server.saved_demos import NOTE, press, save
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 CORE = "/api/v1/namespaces/default"

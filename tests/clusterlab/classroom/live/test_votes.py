@@ -1,58 +1,23 @@
 """A class answers within a second: what comes in together is written together, and nobody's is lost."""
 
 import asyncio
-import itertools
 from typing import Any
 
 import pytest
 from asgiref.sync import sync_to_async
 from django.db import IntegrityError, connection
-from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from clusterlab.asgi import application
 from clusterlab.classroom.live import polls, vote_batches
-from clusterlab.classroom.live.vote_batches import Answer
-from clusterlab.classroom.models import Classroom, Question, Vote
-from clusterlab.classroom.permissions import Visitor
+from clusterlab.classroom.models import Vote
 from clusterlab.classroom.sheet_loader import load_sheet
 from simulation.kernel.reasons import Refused
-from tests.support.server.classroom import DEMO, a_browser, an_instructor, heard
+from tests.support.server.classroom import a_browser, heard
 from tests.support.server.sockets import Socket
+from tests.support.server.votes import Asked
 
 pytestmark = pytest.mark.django_db(transaction=True)
-ids = itertools.count()
-
-
-class Asked:
-    """A class that is asked something."""
-
-    def __init__(self, people: int) -> None:
-        user, _ = an_instructor()
-        self.room = Classroom.objects.create(
-            owner=user, sheet=DEMO, code="K7M2QF", names=Classroom.REAL, asked="own-1"
-        )
-        words = {"en": {"text": [], "answers": [["a", "This"], ["b", "That"]]}}
-        self.question = Question.objects.create(room=self.room, key="own-1", words=words)
-        self.learners = [self._joined(f"learner {number}") for number in range(people)]
-
-    def _joined(self, name: str) -> Client:
-        browser = a_browser()
-        assert browser.post(f"/join/{self.room.code}", {"name": name}).status_code == 302
-        return browser
-
-    def answer(self, who: Client, choice: str, id: str = "", round: int = 1) -> Answer:
-        cookies = {name: each.value for name, each in who.cookies.items()}
-        fields = {"question": self.question.pk, "round": round, "choice": choice}
-        return Answer(id or f"a{next(ids)}", Visitor.of(cookies, ""), fields)
-
-    def take(self, *answers: Answer) -> list[str]:
-        """Count answers that came together; return why each was refused."""
-        problems = vote_batches.record_votes(self.room.id, list(answers))
-        return [each.reason.key if isinstance(each, Refused) else "" for each in problems]
-
-    def votes(self) -> list[str]:
-        return list(Vote.objects.order_by("member").values_list("choice", flat=True))
 
 
 def test_thirty_answers_take_as_many_statements_as_one() -> None:

@@ -1,6 +1,5 @@
 """The gradebook, Insights and the change log."""
 
-import html
 import re
 from datetime import timedelta
 
@@ -21,28 +20,17 @@ from clusterlab.courses.models import (
     LessonRecord,
     Meeting,
     Student,
-    Submission,
 )
 from clusterlab.courses.views import change_text
 from tests.support.server.courses import assign, enroll, new_course, staff_client
+from tests.support.server.grades import LESSON, TASK, read, submit, words
 
 pytestmark = pytest.mark.django_db
-LESSON, TASK = "one-name-for-many", "fix-a-service"
 
 
 @pytest.fixture
 def course():
     return new_course()
-
-
-def words(markup):
-    return " ".join(html.unescape(re.sub(r"<[^>]+>", "", markup)).split())
-
-
-def read(client, url):
-    response = client.get(url)
-    assert response.status_code == 200
-    return words(response.text)
 
 
 def table(client, url):
@@ -53,11 +41,6 @@ def table(client, url):
 
 def names(client, url):
     return [row[0] for row in table(client, url)]
-
-
-def submit(student, assignment, share, **more):
-    fields = {"scores": {TASK: [[share, 0]]}, "is_finished": True} | more
-    Submission.objects.create(student=student, assignment=assignment, **fields)
 
 
 def test_cells_say_in_words_what_happened(course):

@@ -8,15 +8,10 @@ from clusterlab.courses.assignments import assigned_work
 from clusterlab.courses.lifecycle.retention import forget_courses
 from clusterlab.courses.models import EXAM, Adjustment, Course
 from clusterlab.practice.models import Attempt
-from tests.support.server.courses import assign, enroll, new_course, staff_client
+from tests.support.server.courses import REMOVALS, assign, enroll, new_course, staff_client
 
 pytestmark = pytest.mark.django_db
 DAY_S = 86_400
-REMOVALS = {
-    "student": ("people/{student}/drop", "people/{student}/reinstate"),
-    "assignment": ("assignments/{work}/delete", "assignments/{work}/restore"),
-    "course": ("delete", "restore"),
-}
 
 
 class Scene:

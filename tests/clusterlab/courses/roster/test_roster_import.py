@@ -8,8 +8,8 @@ from clusterlab.courses import dates, limits
 from clusterlab.courses.roster import importer
 from clusterlab.courses.roster.entries import read_roster
 from clusterlab.labs import limits as web_limits
-from tests.clusterlab.labs.test_request_bodies import asked
 from tests.support.server.courses import enroll
+from tests.support.server.request_bodies import asked
 from tests.support.server.rosters import Importer
 
 pytestmark = pytest.mark.django_db

@@ -15,8 +15,8 @@ from clusterlab.courses.roster import revocation
 from clusterlab.lessons.models import Run
 from clusterlab.practice.models import Attempt
 from clusterlab.runtime.labs.lifecycle import open_lab
-from tests.clusterlab.classroom.live.test_votes import Asked
 from tests.support.server.courses import enroll, new_course, staff_client
+from tests.support.server.votes import Asked
 
 pytestmark = pytest.mark.django_db
 KEEP = {"keep_progress": "on"}

@@ -23,9 +23,9 @@ from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.models import Lab, Link
 from clusterlab.runtime.storage import archive
 from simulation.lab import queries
-from tests.clusterlab.courses.grades.test_gradebook import LESSON, read, submit, words
 from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.courses import assign, enroll, new_course, staff_client
+from tests.support.server.grades import LESSON, read, submit, words
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

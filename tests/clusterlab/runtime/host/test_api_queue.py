@@ -23,9 +23,9 @@ from clusterlab.runtime.storage import archive
 from simulation.kube.api.rest.messages import ApiResponse
 from simulation.lab import commands
 from simulation.lab.commands import api
-from tests.clusterlab.runtime.storage.test_database import wait_for
 from tests.support.engine.api_client import build_request
 from tests.support.server.fake_clock import FakeClock
+from tests.support.server.hosts import wait_for
 from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)

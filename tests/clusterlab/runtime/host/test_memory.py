@@ -18,7 +18,7 @@ from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage import archive
 from simulation.kernel.units import SECOND
-from tests.laws.test_memory_laws import ACTS, LINES
+from tests.support.engine.leak_workload import ACTS, LINES
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 

@@ -16,6 +16,7 @@ from clusterlab.runtime.storage import archive
 from clusterlab.runtime.storage import database as storage
 from clusterlab.runtime.storage.database import DatabaseUnavailable, Storage
 from tests.support.server.fake_clock import FakeClock
+from tests.support.server.hosts import wait_for
 from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -35,13 +36,6 @@ def database(monkeypatch: pytest.MonkeyPatch) -> Iterator[Storage]:
 def fail() -> None:
     """Stand in for an act that the database does not take."""
     raise OperationalError("disk full")
-
-
-def wait_for(database: Storage) -> None:
-    """Wait until an act that took too long has ended."""
-    under_way = database._under_way
-    if under_way is not None:
-        under_way.exception(PATIENCE_S)
 
 
 def test_what_takes_too_long_goes_on_without_the_host(

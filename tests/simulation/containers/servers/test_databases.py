@@ -4,7 +4,7 @@ import pytest
 
 from simulation.containers.apps.limits import TABLE_ROWS_MAX
 from simulation.containers.apps.protocol import CLOSED, REFUSED
-from tests.simulation.containers.servers.network import Container
+from tests.support.engine.container_network import Container
 
 NOTES = (
     "CREATE TABLE notes (id serial PRIMARY KEY, body text NOT NULL, stars int);"

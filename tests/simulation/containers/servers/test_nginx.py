@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from simulation.containers.apps.nginx.cli import run_nginx
 from simulation.containers.apps.protocol import REFUSED, TIMED_OUT, AppRequest
 from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
-from tests.simulation.containers.servers.network import CLIENT, Container
+from tests.support.engine.container_network import CLIENT, Container
 
 SITE, MAIN = "/etc/nginx/conf.d/default.conf", "/etc/nginx/nginx.conf"
 BROKEN = [

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.containers.apps.protocol import REFUSED, TIMED_OUT, Changes
 from simulation.kernel.units import MIB, SECOND
-from tests.simulation.containers.servers.network import Container
+from tests.support.engine.container_network import Container
 
 ENV = {"CART_URL": "http://cart", "PAY_URL": "http://pay:80", "DB_HOST": "db", "DB_PASSWORD": "a"}
 HTML = "text/html,*/*"

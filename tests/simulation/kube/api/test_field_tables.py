@@ -9,7 +9,7 @@ from simulation.kube.api.schema.known_fields import element_type, struct_fields
 from simulation.kube.api.schema.strict import strict_errors
 from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json
 from simulation.kube.objects.kinds import KINDS
-from tests.simulation.kube.api.manifests.test_any_manifest import CALENDAR
+from tests.support.engine.reading_back import CALENDAR
 
 SAMPLES = {
     "a": {"x": 1},

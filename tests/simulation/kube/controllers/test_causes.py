@@ -7,7 +7,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.store.ledger import Entry
 from simulation.lab import queries
 from simulation.lab.lab import Lab
-from tests.simulation.lab.test_why import do
+from tests.support.engine.calm_lab import do
 from tests.support.engine.journals import opened
 from tests.support.engine.terminals import typed
 

@@ -4,18 +4,10 @@ import pytest
 
 from simulation.kernel.units import MINUTE
 from simulation.lab import queries
-from simulation.lab.lab import Lab
-from tests.fuzz.races import manifests
-from tests.support.engine.owners import reference, run, set_owners
+from tests.support.engine.owners import lab_with, reference, run, set_owners
 from tests.support.engine.terminals import a_lab, typed
 
 CLAIM = "pvc demo-0-scratch-disk"
-
-
-def lab_with(kind: str) -> Lab:
-    lab = a_lab()
-    run(lab, f"kubectl apply -f - <<END\n{manifests(kind)}\nEND", wait=MINUTE)
-    return lab
 
 
 @pytest.mark.parametrize("flags", ["", "--force", "--cascade=foreground"])

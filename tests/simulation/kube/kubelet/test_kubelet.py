@@ -8,16 +8,7 @@ from simulation.kube.kubelet import kubelet
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Container, HttpGetAction, Pod, Probe
 from simulation.kube.store.writes import Write
-from tests.support.engine.small_world import BECAUSE, SmallWorld, a_pod
-
-
-def state_of(world: SmallWorld, name: str) -> str:
-    status = world.pod(name).status.container_statuses[0]
-    if status.state.waiting is not None:
-        return status.state.waiting.reason
-    if status.state.terminated is not None:
-        return status.state.terminated.reason
-    return "Running"
+from tests.support.engine.small_world import BECAUSE, SmallWorld, a_pod, state_of
 
 
 def is_ready(world: SmallWorld, name: str) -> bool:

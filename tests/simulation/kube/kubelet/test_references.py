@@ -7,8 +7,7 @@ import pytest
 from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import EnvVar, Pod
-from tests.simulation.kube.kubelet.test_kubelet import state_of
-from tests.support.engine.small_world import SmallWorld, a_pod
+from tests.support.engine.small_world import SmallWorld, a_pod, state_of
 
 
 def a_map(**data: str) -> ConfigMap:

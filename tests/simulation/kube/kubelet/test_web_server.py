@@ -4,8 +4,8 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from tests.simulation.kube.kubelet.test_filesystem import a_pod, restart, run
 from tests.support.engine import pods
+from tests.support.engine.pod_files import a_pod, restart, run
 from tests.support.engine.pods import apply, pod_of
 from tests.support.engine.terminals import a_lab, typed
 

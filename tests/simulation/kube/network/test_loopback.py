@@ -3,17 +3,8 @@
 import pytest
 
 from simulation.kernel.units import SECOND
+from tests.support.engine.pods import TWO
 from tests.support.engine.terminals import a_lab, typed
-
-TWO = """\
-apiVersion: v1
-kind: Pod
-metadata: {name: two}
-spec:
-  containers:
-    - {name: first, image: nginx}
-    - {name: second, image: redis}
-"""
 
 
 @pytest.mark.parametrize("host", ["localhost", "127.0.0.1", "two", "IP"])

@@ -5,7 +5,7 @@ import pytest
 from simulation.kubectl.cli import flags
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.verbs import GLOBAL_FLAGS, VERBS
-from tests.simulation.kubectl.test_lines import LINES
+from tests.support.engine.kubectl_lines import LINES
 from tests.support.engine.lines_files import FILES
 from tests.support.engine.quorum import without_a_quorum
 from tests.support.engine.terminals import a_lab, typed

@@ -17,7 +17,7 @@ from simulation.kube.api.serialization.codec import DecodeError, from_json, to_j
 from simulation.kube.api.serialization.loader import load_documents
 from simulation.kube.api.validation.objects import validate_object
 from simulation.kube.objects.kinds import KINDS
-from tests.simulation.kube.api.manifests.reading_back import CALENDAR
+from tests.support.engine.reading_back import CALENDAR
 
 FOLDER = Path(simulation.scenarios.__file__).parent / "examples"
 EXAMPLES = [

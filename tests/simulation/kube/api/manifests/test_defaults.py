@@ -11,7 +11,7 @@ from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Container, Pod, PodSpec
 from simulation.kube.settings import Settings
 from simulation.kube.store.store import Store
-from tests.simulation.kube.api.manifests.reading_back import CALENDAR, given_back
+from tests.support.engine.reading_back import CALENDAR, given_back
 
 TEMPLATE = """
     metadata: {labels: {app: web}}

@@ -4,7 +4,7 @@ import pytest
 import yaml
 
 from simulation.kube.api.validation.updates import validate_update
-from tests.simulation.kube.api.manifests.reading_back import given_back
+from tests.support.engine.reading_back import given_back
 
 POD = """
 apiVersion: v1

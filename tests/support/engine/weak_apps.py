@@ -157,3 +157,12 @@ def stateful_set(replicas, image, container={}, pod={}, **metadata):
     container = {"readinessProbe": None} | container
     spec = deployment(replicas, image, container, pod, serviceName="app")["spec"]
     return manifest("apps/v1", "StatefulSet", spec, **metadata)
+
+
+UNKNOWN = "ghcr.io/example/ledger:2"
+
+
+def database(replicas=1, image="example/mongo:7", path="/data/db", container={}, **spec):
+    mounts = {"readinessProbe": None, "volumeMounts": [{"name": "d", "mountPath": path}]}
+    pod = {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "app"}}]}
+    return [deployment(replicas, image, mounts | container, pod, **spec), CLAIM]
