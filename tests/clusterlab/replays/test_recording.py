@@ -1,0 +1,110 @@
+"""What a replay records of a lab's history."""
+
+import pytest
+
+from clusterlab.runtime import limits as runtime_limits
+from clusterlab.runtime.labs.what_if import fork_at
+from clusterlab.runtime.models import Lab
+from clusterlab.runtime.storage.database import DatabaseUnavailable
+from simulation.lab.genesis import ENGINE
+from tests.support.server.replay_pages import commands, endings, output
+from tests.support.server.replays import Demo
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def test_a_replay_has_the_owners_commands_with_their_output(demo):
+    demo.do("scale", 30, kind="Deployment", key="default/pay", replicas=2)
+    demo.read("kubectl get deploy pay")
+    for typo in ("kubectl get nodse", "kubectl gte nodes", "kubeclt get nodes"):
+        demo.read(typo)
+    demo.read("echo from a viewer", role="viewer")
+    demo.read("kubectl get ns", is_lookup=True)
+    demo.do("power-off", 0, node="worker-1")
+    demo.do("power-off", node="cp-3")
+
+    _, scale, get, power = demo.record()["chapters"]
+
+    assert output(scale) == "deployment.apps/pay scaled" and "2/2" in output(get)
+    assert len(power["commands"]) == 2 and "vote-reply" in str(power["messages"])
+
+
+def test_output_that_waited_for_a_quorum_appears_when_it_arrived(demo):
+    demo.do("power-off", 0, node="cp-1")
+    demo.do("power-off", 20, node="cp-3")
+    demo.do("kubectl", 2, argv=["kubectl", "get", "nodes"])
+    demo.do("power-on", 90, node="cp-1")
+
+    *_, waiting, restored = demo.record()["chapters"]
+
+    assert output(waiting) == "" and "worker-1" in output(restored)
+    assert restored["commands"][-1][1] == waiting["commands"][0][1] == "kubectl get nodes"
+
+
+def test_only_a_limited_number_of_short_lines_is_stored(demo, monkeypatch):
+    monkeypatch.setattr(runtime_limits, "READ_LINES_MAX", 2)
+    for text in ("x" * runtime_limits.READ_LINE_BYTES_MAX, "one", "two", "three"):
+        demo.read(f"echo {text}")
+
+    _, *chapters = demo.record()["chapters"]
+
+    assert [output(each) for each in chapters] == ["one", "two"]
+
+
+@pytest.mark.parametrize("is_written_late", [False, True])
+@pytest.mark.parametrize("then", ["_store", "_let_go", "_drain"])
+def test_a_line_is_stored_once_after_a_database_delay(
+    demo, monkeypatch, clock, is_written_late, then
+):
+    def time_out(act, *_):
+        if is_written_late:
+            act()
+        raise DatabaseUnavailable
+
+    demo.read("echo hello")
+    with monkeypatch.context() as patch:
+        patch.setattr(demo.host.storage, "do", time_out)
+        demo.read("echo hello")
+    clock.advance(60)
+    arguments = {"_store": [[demo.hosted]], "_let_go": [demo.hosted], "_drain": []}
+    getattr(demo.host, then)(*arguments[then])
+
+    assert commands(demo.record()) == ["echo hello"] * 2
+
+
+@pytest.mark.parametrize("has_checkpoint", [False, True])
+def test_a_fork_keeps_its_past_without_what_was_undone(demo, has_checkpoint):
+    demo.do("power-off", node="worker-1")
+    demo.read("echo one")
+    if has_checkpoint:
+        demo.save()
+    demo.do("cut", a="worker-4")
+    demo.read("echo two")
+    demo.do("add-worker")
+    moment = demo.hosted.universe.now - 1
+    demo.do("power-off", node="worker-2")
+    demo.read("echo undone")
+    fork = Demo(fork_at(Lab.objects.get(), moment))
+    fork.do("power-on", 30, node="worker-1")
+
+    replay = fork.record()
+
+    assert "; ".join(commands(replay)) == (
+        "power-off worker-1; echo one; cut worker-4; echo two; add-worker; power-on worker-1"
+    )
+    assert len(replay["chapters"]) == 7 and not replay["is_partial"]
+
+
+def test_an_earlier_engines_history_is_left_out_with_a_notice(demo):
+    demo.do("power-off", node="worker-1")
+    demo.save()
+    demo.link.lab.checkpoints.update(engine=ENGINE - 1)
+    assert demo.record() is None and "earlier release" in demo.manage().text
+    demo.do("power-off", node="worker-2")
+    demo.save()
+    demo.do("add-worker")
+
+    replay = demo.record()
+
+    assert replay["is_partial"] and commands(replay) == ["add-worker"]
+    assert endings(replay)[0]["machine"]["worker-1"]["power"] == "off"

@@ -1,0 +1,131 @@
+"""Replays mask secrets, and offer no copy of a lab that holds one."""
+
+import base64
+import shlex
+
+import pytest
+
+from clusterlab.replays.models import StoredReplay
+from clusterlab.runtime.labs import lifecycle
+from tests.support.server.replay_pages import commands, endings, output
+from tests.support.server.replays import Demo
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def test_secrets_are_masked_and_turn_copies_off(demo):
+    value = "hunter2-swordfish"
+    demo.read(f"echo {value} | base64")
+    demo.do("kubectl", argv=f"kubectl create secret generic db --from-literal=p={value}".split())
+    demo.read("kubectl get secret db -o jsonpath={.data.p}")
+    demo.read("kubectl get secret db -o jsonpath={.data.p} | base64 -d")
+    demo.do("kubectl", argv=["kubectl", "run", "x", f"--image={value}"])
+    demo.do("delete", kind="Secret", key="default/db")
+
+    replay = demo.record()
+
+    assert len(commands(replay)) == 6 and output(replay["chapters"][4]) == "••••••"
+    assert "hunter" not in str(replay) and base64.b64encode(b"hunter").decode() not in str(replay)
+    assert demo.client.get(f"{demo.url}/try").status_code == 404
+    demo.manage(title="Secrets", allows_copies="on")
+    assert demo.client.get(f"{demo.url}/try").status_code == 200
+
+
+SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"
+CREATE = "kubectl create secret generic db"
+LEAKS = {
+    "unapplied": (SECRET + "stringData:\n  PASS: VALUE", "grep PASS s", "tail -n 1 s"),
+    "quoted": (SECRET + "stringData:\n  p: 'VALUE' # note", "cut -d \"'\" -f 2 s | tail -n 1"),
+    "invalid": (SECRET + "stringData:\np: VALUE\n\t[", "grep p: s"),
+    "block": (SECRET + "stringData:\n  f: |\n    password=VALUE", "grep = s | cut -d= -f2"),
+    "json": ('{"kind":"Secret","data":{"p":"BASE64"}}', "jq -r .data.p s | base64 -d"),
+    "generator": ("secretGenerator:\n- name: s\n  literals:\n  - p=VALUE", "cat s"),
+    "script": (f"{CREATE} \\\n  --from-literal=p=VALUE", "tail -n 1 s"),
+    "here-document": ("", f"grep p: <<EOF\n{SECRET}stringData:\n  p: VALUE\nEOF"),
+    "registry": ("", "PW=VALUE", "kubectl create secret docker-registry s --docker-username=u --docker-password=$PW"),
+    "registry file": ('{"auths":{"r":{"password":"VALUE"}}}', f"{CREATE} --from-file=s", "jq .auths.r s"),
+    "failed": ("", "echo -n VALUE > pw.txt", f"{CREATE} -n nope --from-file=pw.txt"),
+    "mistyped": ("", f"mkdir d; cd d; echo VALUE > p; {CREATE} --oops --from-file k=./p; rm p"),
+    "dry run": ("", "pw=VALUE", f'{CREATE} --from-literal "p=$pw" --dry-run=client -o jsonpath={{.data.p}}'),
+    "env file": ("A=VALUE", f"{CREATE} -n nope --from-env-file=s", "cut -d= -f2 s"),
+    "piped": ("", f"echo -n VALUE | {CREATE} -n nope --from-file=p=/dev/stdin"),
+    "patch": ("", "P=VALUE", 'kubectl patch secret no -p "{stringData: {p: $P}}"'),
+    "URL": ("VALUE", f"{CREATE} --from-file=s", "kubectl create cm c --from-literal=url=redis://u:VALUE@db -o yaml"),
+    "escaped": ("", r"echo VALUE\$\' > p", f"{CREATE} --from-file=p"),
+    "part": ("", "T=VALUE", f"{CREATE} --from-literal=header=Bearer-$T"),
+    "short-lived": ("VALUE", f"{CREATE} --from-file=s; kubectl get secret db -o jsonpath={{.data.s}}; kubectl delete secret db", "cat s"),
+}  # fmt: skip
+"""The text of the file `s`, and the lines that follow."""
+
+
+@pytest.mark.parametrize("prefix", ["Never-app-1", "swordfish"])
+def test_a_value_is_masked_however_it_was_meant_to_reach_a_secret(prefix):
+    demo, forms = Demo(lifecycle.open_lab("empty")), {}
+    for number, (name, texts) in enumerate(LEAKS.items()):
+        value = chr(ord("a") + number) + prefix
+        forms[name] = value, (encoded := base64.b64encode(value.encode()).decode())
+        text, *lines = (each.replace("VALUE", value).replace("BASE64", encoded) for each in texts)
+        demo.do("save-file", name="s", text=text)
+        demo.run(*lines, "cd; rm s; kubectl delete secret --all")
+
+    replay = str(demo.record()["chapters"])
+
+    assert [name for name, each in forms.items() if any(form in replay for form in each)] == []
+
+
+def test_a_secret_that_was_never_created_turns_copies_off(demo):
+    demo.run("echo -n Fail-ed-555 > pw.txt")
+    demo.do("kubectl", argv=f"{CREATE} -n nope --from-file=pw.txt".split())
+    assert "Fail-ed" not in str(demo.record())
+    assert not StoredReplay.objects.get().allows_copies
+
+
+def test_config_maps_and_a_scenarios_own_secret_leave_copies_on():
+    demo, patch = Demo(lifecycle.open_lab("shop-v2")), '{"data":{"color":"red"}}'
+    for line in ("create configmap m --from-literal=color=blue", f"patch cm m -p '{patch}'"):
+        demo.do("kubectl", argv=["kubectl", *shlex.split(line)])
+    path = "/api/v1/namespaces/default/configmaps/m"
+    demo.do("api", request={"method": "PATCH", "path": path, "body": patch, "patch_type": "merge"})
+    demo.do("save-file", name="settings", text="color: green")
+    demo.run("kubectl create cm names --from-literal=secret=db")
+    demo.run("kubectl get cm,secret -o yaml | grep color")
+
+    assert "color=blue" in commands(demo.record())[0]
+    assert StoredReplay.objects.get().allows_copies
+
+
+def test_ordinary_words_are_only_masked_where_they_are_a_secrets_value(demo):
+    pairs = ("USER=shop", "N=1", "STAGE=production", "HOST=shop.local", "PW=secret")
+    demo.run(
+        " --from-literal=".join((CREATE, *pairs)), "kubectl set env deploy/pay --from=secret/db"
+    )
+    demo.do("add-worker", 60)
+    public = ["curl http://shop.local/", "kubectl get deploy -o wide", "kubectl get secret"]
+    public += ["kubectl create ns production", "kubectl scale deploy pay --replicas=1"]
+    private = {
+        "kubectl exec deploy/pay -- env | grep ^USER": "USER=••••••",
+        "kubectl exec deploy/pay -- printenv N": "••••••",
+        "kubectl exec deploy/pay -- sh -c 'echo $USER and $PW'": "•••••• and ••••••",
+        "kubectl get secret db -o jsonpath={.data.HOST} | base64 -d": "••••••",
+    }
+    demo.run(*public, *private, "echo -n shop > user.txt")
+
+    replay = demo.record()
+
+    shown = {each["commands"][0][1]: output(each) for each in replay["chapters"][1:]}
+    assert [line for line in public if "•" in shown.get(line, "•")] == []
+    assert {line: shown[line] for line in private} == private
+    assert "echo -n •••••• > user.txt" in shown and "•" not in str(endings(replay))
+
+
+@pytest.mark.parametrize("scenario", ["shop-v2", "servers", "empty"])
+def test_a_scenario_as_it_comes_can_be_copied(scenario):
+    assert Demo(lifecycle.open_lab(scenario)).record()
+    assert StoredReplay.objects.get().allows_copies
+
+
+def test_a_lab_that_holds_its_own_key_is_never_copied(demo):
+    demo.do("kubectl", argv=["bash", "-c", f"echo {demo.link.secret} > key.txt"])
+    assert demo.link.secret not in str(demo.record())
+    demo.manage(title="Key", allows_copies="on")
+    assert demo.client.get(f"{demo.url}/try").status_code == 404
