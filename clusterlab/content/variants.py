@@ -17,8 +17,13 @@ def pick_variables(
     """Pick one case, and one value for each choice. A case's values can contain other variables."""
     dice = Dice(seed)
     picked = {name: dice.pick(values, key, name) for name, values in choices.items()}
-    picked |= dice.pick(cases, key) if cases else {}
+    picked |= cases[pick_case(len(cases), seed, key)] if cases else {}
     return {name: fill(value, picked) for name, value in picked.items()}
+
+
+def pick_case(count: int, seed: int, key: str) -> int:
+    """Return the position of the case that a seed picks."""
+    return Dice(seed).below(count, key) if count else 0
 
 
 def fill(text: str, variables: Mapping[str, str]) -> str:

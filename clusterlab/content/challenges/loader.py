@@ -5,14 +5,14 @@ from typing import TypeVar
 
 import msgspec
 
+from clusterlab.content import variants
 from clusterlab.content.files import CHALLENGE_FOLDER, TASK_FILE, cached_loader, has_file
 from clusterlab.content.lessons.loader import COURSE, Lesson
 from clusterlab.content.lessons.solution_actions import Action, read_actions
 from clusterlab.content.problems import InvalidContent, Problem
-from clusterlab.content.tasks.loader import load_task
+from clusterlab.content.tasks.loader import load_task, read_definition
 from clusterlab.content.tasks.registry import find_folder, source_of
-from clusterlab.content.tasks.schema import BUNDLED, Task
-from clusterlab.content.variants import fill_all
+from clusterlab.content.tasks.schema import BUNDLED, Definition, Task
 
 SAMPLE_SEED = 1
 """The variant that pictures and tests show."""
@@ -49,6 +49,19 @@ def load_challenge(lesson: Lesson, seed: int, is_trusted: bool = True) -> Task:
 
 
 _load = cached_loader(load_task)
+_read_definition = cached_loader(lambda folder: read_definition(folder)[1])
+
+
+def variant_key(lesson: Lesson, task: Task) -> str:
+    """Return a name for the variants whose costs are comparable: one case, and any choices that set `best`."""
+    general = _read_definition(challenge_folder(lesson))
+    if not isinstance(general, Definition):
+        raise InvalidContent(relative_to_lesson(lesson, general))
+    position = variants.pick_case(len(general.cases), task.seed, task.name)
+    case = general.cases[position] if general.cases else {}
+    best = variants.fill(general.tradeoff.best, case) if general.tradeoff else ""
+    choices = (task.variables[name] for name in variants.PLACEHOLDER.findall(best))
+    return "/".join((f"case-{position + 1}", *choices))
 
 
 def solution_actions(task: Task) -> list[Action]:
@@ -66,4 +79,4 @@ def relative_to_lesson(lesson: Lesson, problems: list[Problem]) -> list[Problem]
 
 def fill(part: Part, task: Task) -> Part:
     """Return a part of a lesson, such as a step or a scene, with a variant's variables filled in."""
-    return msgspec.convert(fill_all(msgspec.to_builtins(part), task.variables), type(part))
+    return msgspec.convert(variants.fill_all(msgspec.to_builtins(part), task.variables), type(part))

@@ -61,7 +61,7 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "played": challenge.played_checks(task, attempt.grade) if attempt.grade else [],
         "graded": run.job.get("graded", []),
         "result": _describe_result(task, attempt, language),
-        "tradeoff": _describe_tradeoff(task, attempt, language),
+        "tradeoff": _describe_tradeoff(lesson, task, attempt, language),
         "is_improving": attempt.is_improving,
         "tests": attempt.tests,
         "is_unchanged": attempt.is_unchanged,
@@ -92,7 +92,7 @@ def _describe_result(
 
 
 def _describe_tradeoff(
-    task: Task, attempt: challenge.Attempt, language: str
+    lesson: Lesson, task: Task, attempt: challenge.Attempt, language: str
 ) -> dict[str, Any] | None:
     tradeoff, text, score = task.definition.tradeoff, task.texts[language].tradeoff, attempt.score
     if not (tradeoff and text and score) or score.tradeoff is None:
@@ -102,7 +102,7 @@ def _describe_tradeoff(
         "label": text.parts["label"].text[0],
         "unit": tradeoff.unit,
         "latest": score.tradeoff,
-        "own_best": attempt.bests.get(tradeoff.best, score.tradeoff),
+        "own_best": challenge.own_best(attempt, lesson, task, score.tradeoff),
         "best": int(tradeoff.best),
         "margin": tradeoff.margin,
     }

@@ -6,7 +6,7 @@ from operator import attrgetter
 import msgspec
 from django.dispatch import Signal
 
-from clusterlab.content.challenges.loader import SAMPLE_SEED, Part, fill, load_challenge
+from clusterlab.content.challenges.loader import SAMPLE_SEED, Part, fill, load_challenge, variant_key
 from clusterlab.content.challenges.results import Score
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.problems import InvalidContent
@@ -48,7 +48,7 @@ class Attempt(msgspec.Struct):
     score: Score | None = None
     """What the latest passing test measured."""
     bests: dict[str, int] = {}
-    """The learner's lowest trade-off costs. Variants are comparable if they share a best known cost, which is the key."""
+    """The learner's lowest trade-off costs, by `variant_key`."""
     is_improving: bool = False
     """Whether the learner has passed, and then asked for another try. Nothing takes that pass away."""
 
@@ -133,13 +133,21 @@ def request_test(run: Run) -> None:
     job_queue.request(run, job_queue.TEST, run_labs.pin_now(run, TEST_PIN_PREFIX))
 
 
-def record_score(run: Run, task: Task, score: Score | None) -> None:
+def record_score(run: Run, lesson: Lesson, task: Task, score: Score | None) -> None:
     """Keep what a passing test measured, and the learner's best."""
     update(run, score=score)
-    tradeoff, bests = task.definition.tradeoff, get_attempt(run).bests
-    if tradeoff and score and score.tradeoff is not None:
-        best = min(score.tradeoff, bests.get(tradeoff.best, score.tradeoff))
-        update(run, bests=bests | {tradeoff.best: best})
+    if score and score.tradeoff is not None:
+        attempt = get_attempt(run)
+        best = own_best(attempt, lesson, task, score.tradeoff)
+        update(run, bests=attempt.bests | {variant_key(lesson, task): best})
+
+
+def own_best(attempt: Attempt, lesson: Lesson, task: Task, latest: int) -> int:
+    """Return the learner's lowest cost in a variant, including the latest one."""
+    assert task.definition.tradeoff is not None
+    # A school's lessons can't be migrated, so their older records are still under the best known cost.
+    keys = (variant_key(lesson, task), task.definition.tradeoff.best)
+    return min(latest, *(attempt.bests.get(key, latest) for key in keys))
 
 
 def is_played(check: Check, result: CheckResult) -> bool:

@@ -151,7 +151,7 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
             notes.add_files(run, lesson, step.id, written)
         if attempt.has_passed:
             notes.complete_attempt(run, step.id)
-            challenge.record_score(run, task, score)
+            challenge.record_score(run, lesson, task, score)
         if attempt.has_passed and not attempt.is_improving:
             # A class's dashboard counts a learner as finished once they have left the challenge.
             if not run.until:

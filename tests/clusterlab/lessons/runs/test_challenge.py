@@ -3,10 +3,14 @@
 import gzip
 import json
 import shutil
+from importlib import import_module
 
 import pytest
+from django.apps import apps
+from msgspec.structs import replace
 
 from clusterlab.content import limits as content_limits
+from clusterlab.content.challenges.loader import load_challenge
 from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.jobs import queues
@@ -270,3 +274,28 @@ def test_a_check_can_be_played_while_the_next_one_is_graded(learner, monkeypatch
 
     assert seen["serving"] == (None, [404, 404])
     assert seen["replaced"] == ([{"id": "serving", "passed": False, "is_played": True}], [200, 404])
+
+
+def test_migrated_bests_stay_with_their_variants_when_the_best_known_cost_changes(learner):
+    lesson = all_lessons()[LESSON]
+    Run.objects.update(challenge={"hints": 1, "bests": {"205": 211, "285": 299}})
+
+    migration = import_module("clusterlab.lessons.migrations.0014_bests_by_variant")
+    migration.key_bests_by_variant(apps, None)
+
+    attempt, found = challenge.get_attempt(Run.objects.get()), {}
+    for task in (load_challenge(lesson, seed) for seed in range(1, 12)):
+        definition = replace(task.definition, tradeoff=replace(task.definition.tradeoff, best="1"))
+        retuned = replace(task, definition=definition)
+        found[task.variables["glitch"]] = challenge.own_best(attempt, lesson, retuned, 500)
+    assert found == {"180": 211, "220": 500, "260": 299}
+    assert attempt.hints == 1
+    assert set(migration.OLD_KEYS) <= set(all_lessons())
+
+
+def test_a_best_that_no_migration_reached_is_still_found():
+    lesson = all_lessons()[LESSON]
+    task = load_challenge(lesson, 1)
+    attempt = challenge.Attempt(bests={task.definition.tradeoff.best: 300})
+
+    assert challenge.own_best(attempt, lesson, task, 500) == 300
