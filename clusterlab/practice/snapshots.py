@@ -65,7 +65,7 @@ def rebuild(cutoff: Cutoff, work: SavedWork | None = None) -> tuple[Universe, li
     else:
         # The owner of a practice lab has started over.
         universe = new_lab(archive.genesis_of(lab)).universe
-    universe.update_engine()
+    universe.update_engine(until)
     for entry in entries[stored.seq if stored else 0 :]:
         universe.advance(max(universe.now, entry.at))
         archive.resubmit(universe, entry)

@@ -5,6 +5,9 @@ from simulation.kernel.records import Record
 ENGINE = 13
 """Behaviour: raised, once a release, when the same journal would lead to another history."""
 
+LATE_DETECTION_ENGINE = 12
+"""The last engine that marked a silent node NotReady one check late. Its time is replayed that way."""
+
 STATE = 7
 """Schema of checkpoints: raised when an older one must be migrated (migrations.py)."""
 

@@ -28,7 +28,7 @@ from simulation.lab.commands import FAULTS
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.conditions.observer import Observer
 from simulation.lab.countdowns import Countdown, next_countdown
-from simulation.lab.genesis import ENGINE, STATE, Genesis
+from simulation.lab.genesis import ENGINE, LATE_DETECTION_ENGINE, STATE, Genesis
 from simulation.lab.limits import ACTORS_KEPT_MAX, REFUSALS_KEPT_MAX, RESULTS_KEPT_MAX
 from simulation.lab.notable_events import is_notable
 from simulation.lab.setup import initial_world
@@ -37,6 +37,8 @@ from simulation.lab.step_limit import step_end
 from simulation.lab.upgrade import upgrade_world
 from simulation.terminal.sessions.manager import attach_terminal
 from simulation.terminal.world import TerminalWorld
+
+END_OF_TIME: Instant = 2**62
 
 CHECKPOINT_FILTERS = [
     {
@@ -171,6 +173,8 @@ class Lab:
         calendar = Calendar(genesis.born_at)
         migrate_objects(state.world.store.objects, calendar)
         world = TerminalWorld(Dice(genesis.seed), calendar, state.world)
+        if genesis.engine <= LATE_DETECTION_ENGINE:
+            world.heartbeats.state.drifts_after = END_OF_TIME
         return cls(genesis, world, state.sessions, state.refusals, state.actors)
 
     def freeze(self, compress: bool = True) -> bytes:
@@ -180,14 +184,28 @@ class Lab:
         # Level 0 only adds the header that `thaw` recognizes.
         return _packed(content) if compress else zlib.compress(content, 0)
 
-    def update_engine(self) -> bool:
-        """Switch to the current engine version, and note it if the lab ran on another. Return whether it did."""
+    def update_engine(self, ran_until: Instant = 0) -> bool:
+        """Switch to the current engine version, and note it if the lab ran on another. Return whether it did.
+
+        If the other engine ran beyond this state, node failures keep their timing up to `ran_until`.
+        """
         if self.genesis.engine == ENGINE:
             return False
+        if self.genesis.engine <= LATE_DETECTION_ENGINE:
+            self.detect_late_until(ran_until)
         upgrade_world(self.world, self.genesis.engine)
         self.genesis = msgspec.structs.replace(self.genesis, engine=ENGINE)
         self.world.story("lab-updated", "Lab")
         return True
+
+    @property
+    def late_detection_end(self) -> Instant:
+        """The end of the time that ran on LATE_DETECTION_ENGINE or an earlier engine."""
+        return self.world.heartbeats.state.drifts_after
+
+    def detect_late_until(self, end: Instant) -> None:
+        """Detect silent nodes as LATE_DETECTION_ENGINE did up to a time, and by the current rule after it."""
+        self.world.heartbeats.start_drifting(self.world, max(end, self.now))
 
     @property
     def now(self) -> Instant:

@@ -34,7 +34,8 @@ def ticked(begins: int, stops: int, looks_from: int, rules: Settings) -> int:
         heard = sum(at <= look for at in seen_at)
         if heard > known:
             known, probe = heard, look
-        if look > probe + rules.node_monitor_grace:
+        # Each real check starts a little later than a whole number of periods.
+        if look >= probe + rules.node_monitor_grace:
             return look
     raise AssertionError("nobody ever noticed")
 

@@ -28,16 +28,16 @@ from django.db import DatabaseError, close_old_connections
 from clusterlab import clock
 from clusterlab.runtime import keys, limits, models
 from clusterlab.runtime.jobs import Job
-from clusterlab.runtime.labs.forks import find_ancestor_at
+from clusterlab.runtime.labs.forks import find_ancestor_at, present_time
 from clusterlab.runtime.messaging import mailbox, publisher
 from clusterlab.runtime.storage import archive
 from clusterlab.runtime.storage.lab_cache import new_lab
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.units import MINUTE, Instant
 from simulation.lab.browser import Navigation
-from simulation.lab.genesis import ENGINE, STATE
+from simulation.lab.genesis import ENGINE, LATE_DETECTION_ENGINE, STATE
 from simulation.lab.inspect.network.page import describe_navigation
-from simulation.lab.lab import Lab
+from simulation.lab.lab import END_OF_TIME, Lab
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS
 
@@ -322,10 +322,22 @@ def _behind(
     """
     if later and not can_replay(row, stored, later):
         return Start(_thawed(row, stored or later), (stored or later).seq, False)
+    return Start(open_interval(row, stored, later), stored.seq if stored else 0)
+
+
+def open_interval(
+    row: models.Lab, stored: models.Checkpoint | None, later: models.Checkpoint | None
+) -> Lab:
+    """Return the lab at a checkpoint or at its start, with the rules that applied until the next checkpoint."""
     universe = _thawed(row, stored)
-    if stored is not None and (later is None or later.engine != stored.engine):
-        universe.update_engine()
-    return Start(universe, stored.seq if stored else 0)
+    if stored is None:
+        is_late = later is not None and later.engine <= LATE_DETECTION_ENGINE
+        universe.detect_late_until(END_OF_TIME if is_late else 0)
+    elif later is None:
+        universe.update_engine(present_time(row))
+    elif later.engine != stored.engine:
+        universe.update_engine(_thawed(row, later).late_detection_end)
+    return universe
 
 
 def can_replay(
@@ -343,9 +355,7 @@ def is_reproducible(lab: str, before: int | None, after: int) -> bool:
     row = models.Lab.objects.get(id=lab)
     start = models.Checkpoint.objects.get(id=before) if before else None
     end = models.Checkpoint.objects.get(id=after)
-    universe, left = _thawed(row, start), limits.PROOF_EVENTS_MAX
-    if start is not None and start.engine != end.engine:
-        universe.update_engine()
+    universe, left = open_interval(row, start, end), limits.PROOF_EVENTS_MAX
     rows = row.journal.filter(seq__gt=start.seq if start else 0, seq__lte=end.seq).order_by("seq")
     for until, entry in [*((each.at, each) for each in rows), (end.at, None)]:
         progress = universe.advance(max(universe.now, until), left)

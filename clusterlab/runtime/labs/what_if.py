@@ -6,6 +6,7 @@ from clusterlab.runtime.labs import forks, lookback
 from clusterlab.runtime.models import JournalEntry, Lab, Link
 from clusterlab.runtime.storage import archive
 from simulation.kernel.units import Instant
+from simulation.lab.genesis import LATE_DETECTION_ENGINE, STATE
 from simulation.lab.setup.initial_world import OPENS_AT
 
 NOT_ACTIONS = (*forks.NOT_CHANGES, "visit")
@@ -27,6 +28,10 @@ def fork_at(lab: Lab, at: Instant, before_seq: int | None = None) -> Link | None
         return None
     entries = lab.journal.filter(earlier, seq__gt=stored.seq if stored else 0).order_by("seq")
     checkpoint = archive.to_cached_checkpoint(stored) if stored else None
+    if not stored and later and later.engine <= LATE_DETECTION_ENGINE:
+        # Without a checkpoint from that engine, the fork would replay node failures with the current timing.
+        start = lookback.open_interval(lab, None, later).freeze()
+        checkpoint = archive.CachedCheckpoint(0, OPENS_AT, start, STATE, LATE_DETECTION_ENGINE)
     return forks.copy_history(lab, archive.RestoreSource(checkpoint, list(entries)), at)
 
 

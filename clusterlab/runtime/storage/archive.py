@@ -291,10 +291,11 @@ def restore(lab: models.Lab, reached: int = 0, stored: RestoreSource | None = No
     else:
         universe = thaw(genesis, checkpoint)
         begun = jobs.cpu_time()
-    if universe.update_engine():
+    until = max(reached, lab.reached, int(told or 0), rows[-1].at if rows else 0)
+    if universe.update_engine(until if checkpoint else 0):
         begun = -math.inf
     _submit(universe, rows)
-    _advance(universe, max(reached, lab.reached, int(told or 0)))
+    _advance(universe, until)
     return RestoredLab(universe, jobs.cpu_time() - begun)
 
 

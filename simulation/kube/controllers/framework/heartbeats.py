@@ -29,6 +29,9 @@ from simulation.kube.store.store import Change
 SEEN_AFTER: Duration = 20
 """From a renewal at the kubelet until the controller's informer holds it."""
 
+DRIFT: Duration = 1
+"""A real controller sleeps for a full period after each check, so ten 5 s periods take just over 50 s."""
+
 CONTROLLER = "node-lifecycle"
 PROCESS = "kube-controller-manager"
 
@@ -60,6 +63,8 @@ class HeartbeatsState(State):
     """What the present holder remembers of zones and turns."""
     pass_at: Instant = -1
     """The look that is to go through all nodes."""
+    drifts_after: Instant = 0
+    """Checks up to this time ran on an engine without DRIFT, and found a silent node one period later."""
 
 
 class HeartbeatsCluster(CoreCluster, Protocol):
@@ -166,8 +171,20 @@ class Heartbeats:
         lease = self.state.leases[node]
         if lease.renewing:
             return self._look_after(cluster, lease.last + SEEN_AFTER)
-        grace = self._grace(cluster, node)
-        return self._look_after(cluster, self.noticed_at(cluster, node) + grace + 1)
+        expiry = self.noticed_at(cluster, node) + self._grace(cluster, node)
+        return self._look_after(cluster, expiry if self._drifted(expiry) > expiry else expiry + 1)
+
+    def _drifted(self, check: Instant) -> Instant:
+        """Return the time that a check compares with the end of a grace period."""
+        return check + DRIFT if check > self.state.drifts_after else check
+
+    def start_drifting(self, cluster: CoreCluster, after: Instant) -> None:
+        """Apply DRIFT to the checks after a time, including those that silent nodes are waiting for."""
+        planned = {node: self.judged_at(cluster, node) for node in sorted(self.state.leases)}
+        self.state.drifts_after = after
+        for node, due in planned.items():
+            if self.judged_at(cluster, node) != due:
+                self._expect(cluster, node, self.state.leases[node])
 
     def _grace(self, cluster: CoreCluster, name: str) -> Duration:
         lease, settings = self.state.leases[name], cluster.settings
@@ -195,7 +212,7 @@ class Heartbeats:
     def last_look(self, cluster: CoreCluster) -> Instant:
         """Return the controller's latest look: what it finds between two looks has to wait."""
         start, period = self.state.looks_from, cluster.settings.node_monitor_period
-        return start + max(0, cluster.now - start) // period * period
+        return self._drifted(start + max(0, cluster.now - start) // period * period)
 
     def _look_after(self, cluster: CoreCluster, instant: Instant) -> Instant:
         """Return the controller's first look at or after an instant."""
@@ -227,7 +244,7 @@ class Heartbeats:
         ready = get_condition(node, "Ready") if node is not None else None
         grace = self._grace(cluster, name)
         is_known = ready is not None and ready.status == "Unknown"
-        if lease.renewing or is_known or cluster.now <= noticed + grace:
+        if lease.renewing or is_known or self._drifted(cluster.now) <= noticed + grace:
             return 0
         subject, cause = f"Node/{name}", lease.cause
         if lease.leased:
@@ -317,7 +334,7 @@ class Heartbeats:
         ready = get_condition(node, "Ready")
         if name in self.state.leases and not self.state.leases[name].renewing:
             grace = self._grace(cluster, name)
-            if cluster.now > self.noticed_at(cluster, name) + grace:
+            if self._drifted(cluster.now) > self.noticed_at(cluster, name) + grace:
                 return "Unknown"
         return ready.status if ready is not None else ""
 

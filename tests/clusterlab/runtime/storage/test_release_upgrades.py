@@ -10,7 +10,7 @@ from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.host import persistence
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.loop import Host
-from clusterlab.runtime.labs import forks, lifecycle, lookback
+from clusterlab.runtime.labs import forks, lifecycle, lookback, what_if
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Pin
 from clusterlab.runtime.storage import archive, lab_cache
 from simulation.kernel.dice import Dice
@@ -293,3 +293,25 @@ def test_a_lab_that_goes_off_from_a_moment_before_an_update_goes_by_new_rules_to
     made = forks.fork_lab(Lab.objects.get(id=lab), "step").lab_id
 
     assert notices(taken(Host("a"), made)) == [kept.at]
+
+
+@pytest.mark.parametrize("lost", ["nothing", "earlier", "later"])
+def test_a_node_failure_keeps_the_timing_of_the_engine_that_ran_it(lost: str) -> None:
+    sample = SAMPLES[0]
+    lab, stored = restore(sample, "killed")
+    last = archive.Lab.thaw(sample.genesis(stored), sample.content(stored.checkpoints[-1]))
+    entries = last.world.ledger.entries.values()
+    marked = next(each.at for each in entries if each.reason.key == "node-not-ready")
+    if lost != "nothing":
+        Checkpoint.objects.filter(**{"at__lt" if lost == "earlier" else "at__gt": marked}).delete()
+    host = Host("a")
+    taken(host, lab)
+
+    past = lookback.frame_at(lab, marked + SECOND)
+    fork = what_if.fork_at(Lab.objects.get(id=lab), marked + SECOND)
+
+    assert past and fork and past["at"] == marked + SECOND
+    for state in (past["state"], taken(host, fork.lab_id).told.folder.snapshot()):
+        rows = state["story"].values()
+        times = [row["at"] for row in rows if row["reason"]["key"] == "node-not-ready"]
+        assert times == [pytest.approx(marked, abs=100)]
