@@ -6,7 +6,13 @@ from operator import attrgetter
 import msgspec
 from django.dispatch import Signal
 
-from clusterlab.content.challenges.loader import SAMPLE_SEED, Part, fill, load_challenge, variant_key
+from clusterlab.content.challenges.loader import (
+    SAMPLE_SEED,
+    Part,
+    fill,
+    load_challenge,
+    variant_key,
+)
 from clusterlab.content.challenges.results import Score
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.problems import InvalidContent

@@ -4,11 +4,11 @@ kind: build
 minutes: 4
 lab: {scenario: default, control_plane: 1}
 files: [pay.yaml]
-# Detection takes about 50 seconds, and a new pod needs about 30 more.
+# Detection takes 40 to 55 seconds, and a new pod needs about 30 more.
 cases:
-  - {glitch: "180", deadline: "250", toleration: "150", shortest: "130", best: "205"}
-  - {glitch: "220", deadline: "290", toleration: "190", shortest: "170", best: "245"}
-  - {glitch: "260", deadline: "330", toleration: "230", shortest: "210", best: "285"}
+  - {glitch: "180", deadline: "245", toleration: "150", shortest: "135", best: "204"}
+  - {glitch: "220", deadline: "285", toleration: "190", shortest: "175", best: "244"}
+  - {glitch: "260", deadline: "325", toleration: "230", shortest: "215", best: "285"}
 # Without this, the learner's `kubectl apply` would print a long warning.
 setup: [kubectl apply set-last-applied -f pay.yaml --create-annotation]
 checks:

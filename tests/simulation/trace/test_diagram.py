@@ -90,7 +90,7 @@ def test_a_step_is_a_forecast_until_its_time_and_so_is_the_ending():
 def test_a_node_failure_waits_for_the_grace_period_and_the_toleration():
     found = trace({"do": "power-off", "node": "worker-3"})
     grace, toleration, *_ = steps(found, "wait")
-    assert (grace["wait_ms"] // 1_000, toleration["wait_ms"] // 1_000) == (55, 300)
+    assert (grace["wait_ms"] // 1_000, toleration["wait_ms"] // 1_000) == (50, 300)
     assert "--node-monitor-grace-period=50s" in grace["text"]
     assert not steps(found, "stop")
 

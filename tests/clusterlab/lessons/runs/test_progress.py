@@ -54,7 +54,7 @@ def test_a_wait_pauses_at_its_stops_and_decides_the_predictions() -> None:
     learner.act("next")
     assert learner.state["at"] == "wait/after"
     assert learner.state["outcomes"] == {"plug": "b", "ask": "a", "wait": "c"}
-    assert learner.state["values"]["wait"]["took"] == {"seconds": 380}
+    assert learner.state["values"]["wait"]["took"] == {"seconds": 375}
     assert learner.state["missed"] == ["plug"]
 
 

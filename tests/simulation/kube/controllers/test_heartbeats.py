@@ -272,7 +272,7 @@ def test_why_leads_over_the_look_and_the_last_renewal_to_what_silenced_the_node(
     assert last.reason.params == {"node": "worker-3", "since": renewed}
     assert last.at == began
     assert look.reason.params["period"] == 5
-    assert 50 < look.reason.params["seconds"] <= 55
+    assert look.reason.params["seconds"] == 50
     assert renewed <= look.at - look.reason.params["seconds"] * SECOND <= renewed + 6 * SECOND
 
 
