@@ -1,9 +1,16 @@
 """Story formatting: instants as clock times, and reasons as English sentences."""
 
+import re
+
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MIB, SECOND, Instant
 from simulation.lab.catalogs import REASONS
 from simulation.lab.setup.initial_world import OPENS_AT
+
+PLURAL_AFTER_ONE = re.compile(
+    r"(?<![\w.,-])(1 (?:ready )?(?:pod|endpoint|member|word|worker|command|request|disruption))s\b"
+)
+"""Templates count in the plural. The page corrects the same nouns, in words.js."""
 
 
 def format_clock(at: Instant) -> str:
@@ -15,7 +22,7 @@ def format_clock(at: Instant) -> str:
 def format_reason(reason: Reason) -> str:
     """Return a reason in English."""
     params = {key: _said(key, value) for key, value in reason.params.items()}
-    return REASONS[reason.key].format_map(params)
+    return PLURAL_AFTER_ONE.sub(r"\1", REASONS[reason.key].format_map(params))
 
 
 def _said(name: str, value: object) -> object:
