@@ -211,7 +211,7 @@ class AddControlPlane(Fault, frozen=True, tag="add-control-plane"):
         },
         refusals={
             "too-many-members": "The control plane can have up to {limit} members",
-            "members-unhealthy": "Adding a member requires {needed} healthy etcd members, but the cluster has only {up}",
+            "members-unhealthy": "Adding a member requires {needed} healthy etcd members, but the cluster has only {up}; bring the failed node back, or remove it first with remove-control-plane",
         },
     )
 

@@ -63,7 +63,17 @@ def etcdctl(world: World, words: list[str]) -> Output:
         return Output(f"etcdctl version: {ETCD_VERSION}\nAPI version: 3.6\n")
     if not what:
         raise CommandError(message("etcdctl-needs-command"))
-    raise not_simulated_error(f"etcdctl {what}", "etcdctl endpoint status -w table")
+    raise not_simulated_error(f"etcdctl {what}", _alternative(world, asked))
+
+
+def _alternative(world: World, asked: Asked) -> str:
+    """Return the command to try instead of one that isn't simulated."""
+    if asked.words[:2] == ("member", "remove"):
+        nodes = {f"{member_id(world.dice, name):x}": name for name in world.control_plane()}
+        return f"remove-control-plane {nodes.get(''.join(asked.words[2:]), 'NODE')}"
+    if asked.words[:2] in (("member", "add"), ("member", "promote")):
+        return "add-control-plane"
+    return "etcdctl endpoint status -w table"
 
 
 def _understood(words: list[str]) -> Asked:

@@ -6,6 +6,8 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
+from simulation.scenarios.script import ScriptError
+from tests.support.engine.scripts import Console
 from tests.support.engine.terminals import a_lab, typed
 
 
@@ -62,3 +64,15 @@ def test_an_unknown_flag_is_said():
     assert (
         typed(a_lab(), "etcdctl endpoint health --nope").stderr == "Error: unknown flag: --nope\n"
     )
+
+
+def test_replacing_a_dead_member_leads_to_the_lab_commands():
+    lab = a_lab()
+    member = typed(lab, "etcdctl member list | grep cp-3").stdout.partition(",")[0]
+    console = Console(lab)
+    console("power-off cp-3", "wait 10s")
+
+    assert "remove-control-plane cp-3" in typed(lab, f"etcdctl member remove {member}").text
+    assert "add-control-plane" in typed(lab, "etcdctl member add cp-4").text
+    with pytest.raises(ScriptError, match="remove-control-plane"):
+        console("add-control-plane")
