@@ -21,6 +21,7 @@ from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
 from simulation.kube.rules import zones
+from simulation.kube.rules.eviction_rates import explain_rate_changes
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.rules.taints import NO_EXECUTE, NOT_READY, UNREACHABLE
 from simulation.kube.rules.zones import NodeMonitorState, ObservedNode
@@ -306,6 +307,7 @@ class Heartbeats:
         memory = self.state.memory
         nodes = cluster.watches.view(cluster, PROCESS).list(Node)
         seen = [self._seen(cluster, node) for node in nodes]
+        intervals = {name: zone.interval for name, zone in memory.zones.items()}
         if zones.monitor_node_health(memory, seen, cluster.now, cluster.settings):
             for name in sorted(self.state.leases):
                 if not self.state.leases[name].renewing:
@@ -314,6 +316,19 @@ class Heartbeats:
             self._queue(cluster, name)
         for zone in sorted(memory.zones):
             self._expect_turn(cluster, zone)
+        normal = cluster.settings.node_eviction_interval
+        for reason, affected in explain_rate_changes(intervals, memory.zones, seen, normal):
+            self._record_rate_change(cluster, reason, affected)
+
+    def _record_rate_change(
+        self, cluster: CoreCluster, reason: Reason, nodes: list[ObservedNode]
+    ) -> None:
+        """Add a new eviction rate to the story, as a result of the latest change to one of the nodes."""
+        leases = ((self.state.leases.get(node.name), node.name) for node in nodes)
+        causes = ((max(lease.cause, lease.judged), name) for lease, name in leases if lease)
+        cause, name = max(causes, default=(0, ""))
+        if cause:
+            cluster.ledger.add(cluster.now, reason, f"Node/{name}", (cause,))
 
     def _is_watching(self, cluster: HeartbeatsCluster) -> bool:
         holder = cluster.controller_manager()
