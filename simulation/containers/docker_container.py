@@ -59,7 +59,9 @@ def profile_of(room: Room, machine: Machine, container: Container) -> Profile:
 
 def image_files_in(room: Room, machine: Machine, container: Container, root: str) -> dict[str, str]:
     """Return what Docker copies from a container's image into an empty volume that is mounted at `root`."""
-    files = charge_each(profile_of(room, machine, container).files.items())
+    profile = profile_of(room, machine, container)
+    directories = {f"{path.rpartition('/')[0]}/": "" for path in profile.entry.paths}
+    files = charge_each({**directories, **profile.files}.items())
     inside = {path.removeprefix(root): text for path, text in files if path.startswith(f"{root}/")}
     return {path: text for path, text in inside.items() if path != "/"}
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from simulation.containers.apps.nginx import server
+from simulation.containers.apps.nginx import directories, server
 from simulation.containers.apps.nginx.config import Config, load_config
 from simulation.containers.apps.nginx.parser import ConfigError, TooLarge
 from simulation.containers.apps.protocol import App, Changes, Connect
@@ -28,12 +28,13 @@ def run_nginx(app: App, words: Sequence[str], connect: Connect) -> tuple[Output,
     path = server.config_path(words)
     try:
         snapshot = server.read_config(app.files, words, connect)
+        config = load_config(snapshot.encode())
+        directories.require_directories(app, config)
     except ConfigError as error:
         failed = "" if is_reload else f"nginx: configuration file {path} test failed\n"
         return Output("", f"nginx: [emerg] {error}\n{failed}", 1), Changes()
     except TooLarge:
         return Output("", message("nginx-too-large") + "\n", 1), Changes()
-    config = load_config(snapshot.encode())
     names = ", ".join(config.unsimulated)
     note = message("nginx-not-simulated", names=names) + "\n" if names else ""
     if is_reload:

@@ -14,7 +14,7 @@ from simulation.containers.apps.limits import (
     NGINX_REQUEST_WORK_MAX,
     NGINX_UPSTREAMS_MAX,
 )
-from simulation.containers.apps.nginx import proxy
+from simulation.containers.apps.nginx import directories, proxy
 from simulation.containers.apps.nginx.config import (
     MAIN_FILE,
     Config,
@@ -166,16 +166,18 @@ def _start(app: App, connect: Connect) -> Startup:
     logs = [path for path in (ACCESS_LOG, ERROR_LOG) if not is_linked_to_output(app, path)]
     written: dict[str, str | None] = {path: "" for path in logs if path not in app.files}
     written |= rendered
+    may_be_default = may_be_default and not directories.hides_default_directory(app)
     if may_be_default and _config_files(app.files) == _config_files(app.profile.files):
         return Startup(Changes((), written, {SNAPSHOT: UNCHANGED}))
     try:
         snapshot = read_config({**app.files, **rendered}, app.words, connect)
+        config = load_config(snapshot.encode())
+        directories.require_directories(app, config)
     except ConfigError as error:
         log += [log_line(app, "emerg", str(error)), f"nginx: [emerg] {error}"]
         return Startup(Changes(tuple(log)), exit_code=1)
     except TooLarge:
         return Startup(Changes((phrase("nginx-too-large").text,), written, {SNAPSHOT: TOO_LARGE}))
-    config = load_config(snapshot.encode())
     if config.unsimulated:
         log.append(phrase("nginx-not-simulated", names=", ".join(config.unsimulated)).text)
     changes = Changes(tuple(log), written, {SNAPSHOT: snapshot.encode()})

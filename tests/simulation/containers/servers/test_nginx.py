@@ -268,3 +268,23 @@ def test_checking_a_broken_configuration_is_charged():
 
     with pytest.raises(BudgetExceeded), use_budget(Budget(10_000)):
         run_nginx(server, ["nginx", "-t"], server.connect)
+
+
+@pytest.mark.parametrize(
+    ("mounts", "files", "error"),
+    [
+        (("/var/log",), {}, 'open() "/var/log/nginx/error.log"'),
+        (("/var/cache",), {}, 'mkdir() "/var/cache/nginx/client_temp"'),
+        ((), {SITE: "access_log /logs/site.log;"}, 'open() "/logs/site.log"'),
+        (("/logs",), {SITE: "access_log /logs/site.log;"}, ""),
+        ((), {SITE: "access_log /tmp/site.log; error_log /dev/null;"}, ""),
+        (("/var/log",), {"/var/log/nginx/": ""}, ""),
+        (("/var/log", "/var/log/nginx"), {}, ""),
+        (("/var/log",), {MAIN: "error_log stderr; events { } http { access_log off; }"}, ""),
+    ],
+)
+def test_it_exits_if_a_directory_that_it_writes_to_is_missing(mounts, files, error):
+    server = Container("nginx", files=files, mounts=mounts)
+
+    assert server.startup.exit_code == (1 if error else None)
+    assert not error or f"{error} failed (2: No such file or directory)" in server.log[-1]
