@@ -64,7 +64,7 @@ def find_program(place: ExecContext, program: str) -> bool | None:
     if "/" in program:
         return place.whole(program) in place.files or place.in_image(place.whole(program))
     found, files = place.has_program(program), place.files
-    if found is not False:
+    if found is not False or contents.VARIABLE.match(program):
         return found
     # The lab doesn't know which programs came with the software that the container has added to its image.
     software = (

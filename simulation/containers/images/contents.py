@@ -29,6 +29,8 @@ RUNTIME_PATHS = (
 """What the container runtime adds to every image."""
 MISQUOTED = re.compile(r"""^\[+[^\[]|[,\]]$|["'‘’“”]|^[^/\s]*\s""")
 """What a badly quoted command leaves in place of a program's name, such as `[node,`. No image has one."""
+VARIABLE = re.compile(r"[A-Z][A-Z0-9_]{2,}$|\w*=|\$[\w{]")
+"""A variable's name, an assignment or an unexpanded variable, or a repeated instruction such as CMD."""
 
 
 class Distribution(Record):
@@ -83,6 +85,8 @@ def has_program(profile: Profile, program: str) -> bool | None:
         f"{each}/{program}" in profile.files for each in PROGRAM_DIRECTORIES
     ):
         return True
+    if VARIABLE.match(program):
+        return any(path.endswith(f"/{program}") for path in profile.files)
     is_complete = entry.base and "programs" not in entry.incomplete
     return False if is_complete and program not in base.possible else None
 

@@ -138,6 +138,8 @@ def _start(shell: ScriptShell, command: Invocation, streams: Streams) -> Command
 
 def _in_container(shell: ScriptShell, command: Invocation, streams: Streams) -> CommandResult:
     container, words = shell.host.container, command.words
+    if programs.is_malformed(words) and not container.has_program(words[0]):
+        return CommandResult(((STDERR, f"sh: {words[0]}: not found\n"),), NOT_FOUND)
     launch = container.start_server(command)
     if launch is not None:
         shell.mark(IRREGULAR)

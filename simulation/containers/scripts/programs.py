@@ -1,5 +1,6 @@
 """What the lab knows about common programs from their command lines: whether they exit, and where they listen."""
 
+import re
 from collections.abc import Callable, Sequence
 from itertools import pairwise
 from urllib.parse import urlsplit
@@ -9,6 +10,7 @@ from simulation.containers.images.contents import distributions
 from simulation.shell.coreutils.dd import SOURCES
 
 SHELLS = ("ash", "bash", "dash", "sh")
+PROGRAM_NAME = re.compile(r"[\w.][\w.+@-]*|\[\[?")
 BIN_DIRECTORIES = ("", "/bin", "/sbin", "/usr/bin", "/usr/sbin", "/usr/local/bin")
 NETWORK_CLIENTS = frozenset((
     "curl", "dig", "getent", "host", "mariadb", "mariadb-admin", "mysql", "mysqladmin", "nc", "nslookup",
@@ -40,6 +42,14 @@ def program_name(word: str) -> str:
     """Return a command's name, without the directory if that is a standard one."""
     folder, _, name = word.rpartition("/")
     return name if folder in BIN_DIRECTORIES and word != f"/{name}" else word
+
+
+def is_malformed(words: Sequence[str]) -> bool:
+    """Return whether a shell command starts with something other than a program, as in `port = 80`."""
+    first, second = (*words, "")[:2]
+    if first.isidentifier() and second.startswith("=") and not is_utility(first):
+        return True
+    return "/" not in first and not PROGRAM_NAME.fullmatch(first)
 
 
 def may_create_files(words: Sequence[str]) -> bool:

@@ -56,6 +56,9 @@ def start(dockerfile, port=80):
         ("python:3.12\nCMD [“python”, “app.py”]", 127, "[“python”,: not found"),
         ('python:3.12\nCMD "python app.py"', 127, "python app.py: not found"),
         ("golang\nRUN go build\nENTRYPOINT ['./app']", 127, "[./app]: not found"),
+        (f"{PIP}\nENTRYPOINT FLASK_APP = app.py flask run", 127, "1: FLASK_APP: not found"),
+        ("ruby\nCMD port =80 rackup", 127, "port: not found"),
+        ("golang\nCMD CMD ./app", 127, "CMD: not found"),
         ("tomcat\nCMD ['catalina.sh', 'run']", 127, "[catalina.sh,: not found"),
         ('nginx\nCMD ["-p", "80:80"]', 127, "/docker-entrypoint.sh: 47: exec: -p: not found"),
         ('nginx:alpine\nCMD ["-p"]', 2, "exec: line 47: illegal option -p"),
@@ -233,6 +236,7 @@ def test_a_running_tomcat_deploys_the_default_apps(fix):
     [
         ("python:3.12\nCMD ['python', 'app.py']", "logs app", "/bin/sh: 1: [python,: not found"),
         ("node:22\nCMD ['node', 'main.js']", "logs app", "/bin/sh: 1: [node,: not found"),
+        ("ruby\nCMD PORT = 80 rackup", "logs app", "PORT: not found"),
         ("golang\nENTRYPOINT ['./app']", "logs app", "[./app]: not found"),
         ('nginx\nCMD ["-p"]', "logs app", "47: exec: -p: not found"),
         (f"{NGINX}\n{PAGE}", "exec app -- curl -sS localhost", "my page"),
@@ -251,3 +255,12 @@ def test_an_image_does_the_same_in_a_pod(dockerfile, command, expected):
     output = typed(lab, f"kubectl {command}").text
     assert expected in output
     assert "ClusterLab" not in output
+
+
+def test_docker_copies_the_log_directory_into_a_new_volume():
+    person = Person()
+
+    person.types("docker run -d -p 81:80 -v logs:/var/log nginx")
+    person.waits(10)
+
+    assert "Welcome to nginx" in person.types("curl -s localhost:81")
