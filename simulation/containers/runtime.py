@@ -76,6 +76,7 @@ def load_image(machine: Machine, image: str, images: ImageCatalog) -> Bytes:
     """Put an image on a machine's disk without using a registry, and return its size."""
     size = images.profile(image).size
     machine.images[_reference(image).name] = size
+    images.remember_pull(_reference(image))
     return size
 
 

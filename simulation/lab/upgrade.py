@@ -28,9 +28,19 @@ def upgrade_world(world: World, engine: int) -> None:
         (9, upgrade_containers),
         (10, _queue_missed_work),
         (11, _describe_running_images),
+        (13, _remember_pulled_images),
     ):
         if engine < since:
             step(world)
+
+
+def _remember_pulled_images(world: World) -> None:
+    """Keep the images that machines already have from being taken for typos."""
+    workstation = [world.outside.workstation] if world.outside.workstation else []
+    for machine in (*world.machines.values(), *workstation):
+        names = (*machine.images, *(machine.docker.tags if machine.docker else ()))
+        for reference in filter(None, map(parse_reference, names)):
+            world.images.remember_pull(reference)
 
 
 def _describe_running_images(world: World) -> None:

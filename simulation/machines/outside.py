@@ -18,6 +18,8 @@ class ExternalState(State):
     """The files that have the execute bit."""
     pushed: dict[str, Image] = {}
     """Images that were pushed to registries, by full name."""
+    pulled: list[str] | UnsetType = UNSET
+    """The unknown repositories that the lab has pulled from. None of them is ever taken for a typo."""
     balancer: dict[str, int] = {}
     """The load balancer's routes, each with the server port that it forwards to."""
     virtual_made: int = 0

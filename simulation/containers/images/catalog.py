@@ -2,12 +2,14 @@
 
 from functools import cached_property
 
-from simulation.containers.images import availability, contents, profiles, pushed
-from simulation.containers.images.availability import Availability
+from simulation.containers.images import availability, contents, profiles, pushed, typos
+from simulation.containers.images.availability import NO_REPOSITORY, OFFICIAL_PREFIX, Availability
 from simulation.containers.images.index import ImageIndex, built_in_index
+from simulation.containers.images.limits import PULLED_REMEMBERED_MAX
+from simulation.containers.images.names import canonical_name
 from simulation.containers.images.profiles import Profile, Reference, parse_reference
 from simulation.kernel.dice import Dice
-from simulation.kernel.messages import Message
+from simulation.kernel.messages import Message, phrase
 from simulation.machines.limits import IMAGES_REMEMBERED_MAX
 from simulation.machines.outside import ExternalState
 
@@ -42,7 +44,35 @@ class ImageCatalog:
 
     def look_up(self, reference: Reference) -> Availability:
         """Return why a node can't pull an image, if it can't, and what the lab had to guess."""
-        return pushed.look_up(self.outside, reference, availability.look_up(reference, self.index))
+        found = pushed.look_up(self.outside, reference, availability.look_up(reference, self.index))
+        if found.problem or not found.guess or not (name := self._unfamiliar_name(reference)):
+            return found
+        own = filter(None, map(parse_reference, self.outside.pushed))
+        known = [*(canonical_name(each.repository) for each in own), *self.index.names()]
+        if meant := typos.find_intended(name, known):
+            guess = phrase("image-assumed-typo", image=name, meant=meant)
+            return Availability(NO_REPOSITORY, guess)
+        return found
+
+    def _unfamiliar_name(self, reference: Reference) -> str:
+        """Return a repository's canonical name, or "" if the lab knows it or has pulled from it."""
+        name = canonical_name(reference.repository)
+        is_familiar = name.startswith(OFFICIAL_PREFIX) or name in (self.outside.pulled or ())
+        return "" if is_familiar or self.index.fields_of(name) else name
+
+    def remember_pull(self, reference: Reference) -> None:
+        """Record that an image was pulled, so that a similar name can't turn it into a typo later."""
+        if name := self._unfamiliar_name(reference):
+            self.outside.pulled = [*(self.outside.pulled or ()), name][-PULLED_REMEMBERED_MAX:]
+
+    def existence_note(self, image: str) -> Message | None:
+        """Return the note for a command that introduces an image, if the lab only assumes that it exists."""
+        guess = self.guess_about(image)
+        if guess is None:
+            return None
+        is_unknown = guess.key == "image-assumed-present" and self.profile(image).is_assumed
+        is_noted = is_unknown or guess.key == "tag-assumed-newer"
+        return phrase("note-image", assumption=guess) if is_noted else None
 
     def look_up_host(self, registry: str) -> Availability:
         """Return why a node can't connect to a registry, if it can't, and what the lab had to guess."""

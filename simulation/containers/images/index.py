@@ -77,6 +77,10 @@ class ImageIndex:
             self.decoded[key] = decode_entry(fields, matching)
         return self.decoded[key]
 
+    def names(self) -> list[str]:
+        """Return every entry's canonical names and patterns."""
+        return [*self.exact, *self.patterns, *(self.parent.names() if self.parent else ())]
+
     def has_registry(self, host: str) -> bool:
         """Return whether any entry is in a registry."""
         return host in self.registries or (

@@ -17,6 +17,7 @@ from simulation.containers.images.availability import (
     REFUSED,
     Availability,
 )
+from simulation.containers.images.names import canonical_name
 from simulation.containers.images.profiles import SHELLS, Profile, Reference, parse_reference
 from simulation.containers.images.schema import ImageEntry
 from simulation.containers.languages import commands
@@ -58,9 +59,10 @@ def look_up(outside: ExternalState, reference: Reference, usual: Availability) -
         key = "image-needs-registry" if is_official else "image-not-pushed"
         name = reference.name.removeprefix("docker.io/").removeprefix("library/")
         return Availability(problem, phrase(key, image=name))
-    # A user name that the learner pushes to is theirs, so it has only what they've pushed.
+    # A user name that the learner pushes to is theirs, so it has only what they've pushed or pulled.
     user = f"{reference.registry}/{reference.path.partition('/')[0]}/"
     is_own = any(name.startswith(user) for name in outside.pushed)
+    is_own = is_own and canonical_name(reference.repository) not in (outside.pulled or ())
     return Availability(problem) if has_repository or is_own else usual
 
 

@@ -17,7 +17,12 @@ from simulation.containers.docker_invocation import Step
 from simulation.containers.dockerfile import DockerfileError, Instruction
 from simulation.containers.executables import is_script
 from simulation.containers.registry import familiar_name
-from simulation.docker.commands.pull_push import LOOKUP_TIME, pull_error_message, transfer_time
+from simulation.docker.commands.pull_push import (
+    LOOKUP_TIME,
+    note_pull,
+    pull_error_message,
+    transfer_time,
+)
 from simulation.docker.invocation import PROGRESS, Task
 from simulation.docker.lookup import require_reference
 from simulation.docker.parser import DockerError, not_simulated_error
@@ -152,6 +157,8 @@ def finish_base_image(task: Task, duration: str) -> Duration:
         f"#{number} DONE {int(duration) / SECOND:.1f}s" if int(duration) else f"#{number} CACHED",
         "",
     )
+    if reference.name not in task.engine.tags:
+        note_pull(task, reference)
     _print_context(task, plan)
     task.invocation.place += 1
     task.then(Step("build/next"))

@@ -22,7 +22,7 @@ from simulation.kernel.units import MILLISECOND, SECOND, Duration
 from simulation.machines import disk
 from simulation.machines.engine_state import Image, ImageOperation, Layer, LayerProgress
 from simulation.machines.links import INTERNET
-from simulation.shell.streams import STDOUT
+from simulation.shell.streams import STDERR, STDOUT
 
 BANDWIDTH = 25 * 1024 * 1024
 """Bytes a second between a server and a registry; packed, as layers travel."""
@@ -106,7 +106,15 @@ def _next(task: Task, wanted: Reference, found: Image, work: ImageOperation) -> 
     _tell(task, f"Status: {state} {familiar_name(wanted)}")
     if task.call.verb == "pull":
         task.say(wanted.name)
+    note_pull(task, wanted)
     return 0
+
+
+def note_pull(task: Task, reference: Reference) -> None:
+    """Remember a pulled image, and say so if the lab only assumes that it exists."""
+    task.room.images.remember_pull(reference)
+    if note := task.room.images.existence_note(reference.name):
+        task.say(record(note), STDERR)
 
 
 def _tell(task: Task, text: str) -> None:

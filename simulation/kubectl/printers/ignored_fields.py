@@ -78,7 +78,7 @@ def ignored_field_notes(obj: AnyObject) -> list[str]:
         given = obj.metadata.annotations
         names = (name for name in TOPOLOGY_ANNOTATIONS if given.get(name) in ("Auto", "auto"))
         return [_note(name, "field-topology-mode") for name in names]
-    found = _pod_of(obj)
+    found = find_pod_spec(obj)
     return list(_of_pod(*found)) if found is not None else []
 
 
@@ -86,7 +86,7 @@ def _note(field: str, key: str) -> str:
     return message("note-field", field=field, remark=phrase(key))
 
 
-def _pod_of(obj: AnyObject) -> tuple[str, PodSpec] | None:
+def find_pod_spec(obj: AnyObject) -> tuple[str, PodSpec] | None:
     """Return the specification of the pods that an object is or makes, and where it stands."""
     if isinstance(obj, Pod):
         return "spec", obj.spec

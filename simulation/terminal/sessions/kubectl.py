@@ -29,6 +29,7 @@ from simulation.kubectl.cmd.util.manifests import replace_files_with_names
 from simulation.kubectl.cmd.util.writes import format_write_result
 from simulation.kubectl.errors import CLIENT_TIMED_OUT, TIMED_OUT, refusal_text
 from simulation.kubectl.impersonation import with_field_manager, with_impersonation
+from simulation.kubectl.printers.image_notes import image_notes
 from simulation.kubectl.printers.notes import format_problem_locations, object_note, quota_note
 from simulation.kubectl.printers.output import split_stderr
 from simulation.kubectl.session import READING, WAITING, WRITING, PlannedWrite, Session
@@ -223,6 +224,8 @@ def _tell(
         session.say(world.now, said)
     if act.note and object_note(resource, obj):
         session.say(world.now, object_note(resource, obj), STDERR)
+    for note in image_notes(world.images, act.write, obj):
+        session.say(world.now, note, STDERR)
     if call.verb == "scale" and quota_note(world, resource, obj):
         session.say(world.now, quota_note(world, resource, obj), STDERR)
 

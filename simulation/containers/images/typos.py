@@ -1,0 +1,34 @@
+"""Finds the known repository that an unknown name is probably a misspelling of."""
+
+from collections.abc import Iterable
+from os.path import commonprefix
+
+SHORTEST_PART = 5
+"""Shorter account and image names are often one letter apart by chance."""
+
+
+def find_intended(name: str, known: Iterable[str]) -> str:
+    """Return the first known repository that is one typo away, or "". In `known`, `*` matches any part."""
+    parts = name.split("/")
+    for candidate in (each.split("/") for each in known):
+        if len(candidate) != len(parts):
+            continue
+        pairs = [(a, a if b == "*" else b) for a, b in zip(parts, candidate, strict=True)]
+        different = [(typed, meant) for typed, meant in pairs if typed != meant]
+        if len(different) == 1 and _is_typo(*different[0]):
+            return "/".join(meant for _, meant in pairs)
+    return ""
+
+
+def _is_typo(typed: str, meant: str) -> bool:
+    """Return whether one character is missing, added or wrong, or two neighbors are swapped."""
+    if len(meant) < SHORTEST_PART:
+        return False
+    start = len(commonprefix((typed, meant)))
+    typed, meant = typed[start:][::-1], meant[start:][::-1]
+    end = len(commonprefix((typed, meant)))
+    typed, meant = typed[end:], meant[end:]
+    if (typed + meant).isdigit():
+        # Numbered names, such as team1 and team2, differ on purpose.
+        return False
+    return max(len(typed), len(meant)) == 1 or (len(typed) == 2 and typed == meant[::-1])
