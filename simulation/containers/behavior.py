@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from simulation.containers import executables
 from simulation.containers.apps import source
 from simulation.containers.images import installed_servers, programs
-from simulation.containers.images.contents import has_program
+from simulation.containers.images.contents import MISQUOTED, VARIABLE, has_program
 from simulation.containers.images.permissions import ENTRYPOINT_PROGRAMS
 from simulation.containers.images.profiles import EXIT_SOON, QUICK_STOP, USUAL_STARTUP, Profile
 from simulation.containers.logs import ScheduledLogLine
@@ -139,9 +139,15 @@ def without_entrypoint(profile: Profile, words: Words) -> Words:
     if not is_official or not name.endswith("entrypoint.sh") or _is_file(profile, words[0]):
         return words
     rest = words[1:] or profile.command
+    if rest and "node" in profile.entry.programs and _cannot_be_program(rest[0]):
+        return ("node", *rest)
     if rest and _is_argument(profile, rest[0]):
         return profile.command[:1] + rest
     return rest
+
+
+def _cannot_be_program(word: str) -> bool:
+    return bool(" " in word or MISQUOTED.search(word) or VARIABLE.match(word))
 
 
 def _is_argument(profile: Profile, word: str) -> bool:
@@ -157,6 +163,8 @@ def _is_argument(profile: Profile, word: str) -> bool:
 
 def is_own_server(profile: Profile, words: Words) -> bool:
     """Return whether a command names the server that an image was made for."""
+    if _cannot_be_program(words[0]):
+        return False
     names = (*profile.entrypoint[:1], *profile.command[:1], profile.program)
     own = {each.rpartition("/")[2] for each in names if each and not is_utility(each)}
     own |= {each for each in ENTRYPOINT_PROGRAMS if each in profile.entry.programs}

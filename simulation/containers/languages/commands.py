@@ -246,7 +246,9 @@ def _node(words: Words, context: Context, program: Program) -> None:
     if path is None and _option(words, "-r", "--require", "--import"):
         raise TooComplex
     if path is None:
-        raise _missing(context, javascript.missing_module_error(wanted))
+        error = javascript.missing_module_error(wanted)
+        # The image's entrypoint passes a quoted command, such as "npm start", to node. No build creates that file.
+        raise error if " " in _operands(words)[0] else _missing(context, error)
     javascript.Analyzer(path, context, program).run()
 
 

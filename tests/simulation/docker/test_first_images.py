@@ -236,6 +236,8 @@ def test_a_running_tomcat_deploys_the_default_apps(fix):
     [
         ("python:3.12\nCMD ['python', 'app.py']", "logs app", "/bin/sh: 1: [python,: not found"),
         ("node:22\nCMD ['node', 'main.js']", "logs app", "/bin/sh: 1: [node,: not found"),
+        ('node:22\nCMD ["npm start"]', "logs app", "Cannot find module"),
+        ('redis\nCMD ["redis-server --port 80"]', "logs app", "--port 80: not found"),
         ("ruby\nCMD PORT = 80 rackup", "logs app", "PORT: not found"),
         ("golang\nENTRYPOINT ['./app']", "logs app", "[./app]: not found"),
         ('nginx\nCMD ["-p"]', "logs app", "47: exec: -p: not found"),
