@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.support.engine.pods import a_pod, apply
+from tests.simulation.kube.kubelet.assumed_images import apply
+from tests.support.engine.pods import a_pod
 from tests.support.engine.terminals import a_lab, typed
 
 
