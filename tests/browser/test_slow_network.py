@@ -66,13 +66,28 @@ def test_the_picture_fades_until_an_earlier_moment_has_arrived(visit):
     visitor.enter_command("power-off worker-3")
     visitor.advance(60)
     page.locator("#present").click()
-    expect(page.locator("#terminal")).to_be_hidden()
+    expect(page.locator("[data-present] [data-caption]")).to_contain_text("worker-3")
 
     with stalled(page):
         page.keyboard.press("PageUp")
         expect(page.locator("#picture")).to_have_css("opacity", "0.35")
 
     expect(page.locator("#picture")).to_have_css("opacity", "1")
+
+
+def test_the_lab_stays_on_screen_until_present_has_loaded(visit):
+    visitor, held = visit().open_lab(), []
+    page = visitor.page
+    page.route("**/*.js", lambda route: held.append(route))
+
+    page.locator("#present").click()
+    visitor.wait_until(lambda: held, lambda: "Present loaded nothing")
+
+    expect(page.locator("#scene")).to_be_visible()
+    page.route("**/*.js", lambda route: route.continue_())
+    for route in held:
+        route.continue_()
+    expect(page.locator("[data-present] #scene")).to_be_visible()
 
 
 def test_a_watch_holds_up_no_button_and_stops_with_ctrl_c_from_the_picture(visit):

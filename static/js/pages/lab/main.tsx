@@ -24,7 +24,7 @@ const presentButton = document.getElementById("present");
 const isPresenting = signal(isProjector || query.get("view") === "present");
 const firstLab = dataset.lab!;
 
-function setPresenting(isOn: boolean): void {
+async function setPresenting(isOn: boolean): Promise<void> {
   const url = new URL(location.href);
   if (isOn) url.searchParams.set("view", "present");
   else url.searchParams.delete("view");
@@ -32,6 +32,8 @@ function setPresenting(isOn: boolean): void {
   setFullScreen(isOn);
   // The page's forms still name the lab that it was loaded with.
   if (session.id !== firstLab) return location.reload();
+  // Otherwise the page would be blank, and ignore keys, while Present loads.
+  if (isOn) await PresentedLab.preload();
   isPresenting.value = isOn;
   flush();
   if (isOn) presentButton?.blur();
