@@ -109,16 +109,17 @@ test("Ctrl-C skips the queue, names the lines that it cancels, and leaves contro
   assert.match(terminal.screen.lines.join("\n"), /canceled the lines.*\nkubectl run later/);
 });
 
-test("Undo ends a blocked line, and the next line runs in the new lab", async (context) => {
-  const { type, settle, server, player } = await openLesson(context);
+test("Undo ends a blocked line and those behind it, and a later line runs in the new lab", async (context) => {
+  const { type, settle, server, player, terminal } = await openLesson(context);
 
-  type("kubectl drain stuck\n");
+  type("kubectl drain stuck\nkubectl run behind\n");
   player.act("undo", { name: "undo" });
   type("kubectl run next\n");
   assert.equal(player.lab.isStale, true);
   await settle();
 
   assert.deepEqual([server.effects, player.lab.isStale], [["stuck", "undo", "next"], false]);
+  assert.match(terminal.screen.lines.join("\n"), /canceled a line.*\nkubectl run behind/);
 });
 
 test("after an Undo, the template only returns to an empty prompt", async (context) => {

@@ -13,6 +13,8 @@ export interface Turn {
   /** After stepping aside, wait until no other input is taking effect. */
   resume(): Promise<void>;
   readonly isAside: boolean;
+  /** Whether a later input has rewound the lab while this one waited in a blocked lane. */
+  readonly isOutdated: boolean;
 }
 
 export const newInputId = (): string => `input-${newId()}`;
@@ -30,6 +32,7 @@ interface Options {
 
 interface Entry extends Options {
   state: "waiting" | "active" | "aside" | "resuming";
+  isOutdated?: boolean;
   start(): void;
   drop(): void;
 }
@@ -73,8 +76,11 @@ export class InputQueue {
       Object.assign(entry, fields);
       this.#advance();
     };
+    if (entry.rewinds)
+      for (const earlier of this.#entries.slice(0, this.#entries.indexOf(entry))) earlier.isOutdated = true;
     try {
       return await job({
+        isOutdated: Boolean(entry.isOutdated),
         nextId: () => `${id}.${commands++}`,
         stepAside: () => entry.state === "active" && change({ state: "aside" }),
         resume: () =>

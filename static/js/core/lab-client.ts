@@ -69,7 +69,7 @@ export const announceCommand = (): unknown => document.dispatchEvent(new Event("
 
 export class LabReplaced extends Error {
   constructor() {
-    super(t("The command stopped because the lab went back to an earlier state."));
+    super(t("The command stopped because the lab was reset."));
   }
 }
 

@@ -119,6 +119,11 @@ export class Shell {
 
   /** Run a line in a turn that has begun. Return false if it was interrupted, or if its lab was replaced. */
   async run(input: Input, turn: Turn): Promise<boolean> {
+    if (turn.isOutdated) {
+      this.screen.print(`${t("Going back canceled a line that was waiting:")}\n${input.text}`, "muted");
+      this.onChange();
+      return false;
+    }
     while (input.isLocal && this.remote) if (!(await this.#runCommand({ text: "exit" }, turn))) return false;
     for (const part of this.remote || this.unfinished ? [input] : splitSimulatorCommands(input))
       if (!(await this.#runCommand(part, turn))) return false;
