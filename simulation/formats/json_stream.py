@@ -35,6 +35,22 @@ def find_json_error(text: str) -> tuple[str, int, int] | None:
     """Return kubectl's message, line and column if the text looks like JSON but is invalid."""
     if not text.lstrip().startswith("{"):
         return None
+    return _syntax_error(text)
+
+
+def json_object_error(text: str) -> str:
+    """Return Go's error for decoding a text into a map, or "" if the text is a JSON object."""
+    if error := _syntax_error(text):
+        message = re.sub(r"^json: (offset \d+: )?", "", error[0])
+        return message.replace("unexpected EOF", "unexpected end of JSON input")
+    first = text.lstrip()[0]
+    if first in "{n":
+        return ""
+    kind = {"[": "array", '"': "string", "t": "bool", "f": "bool"}.get(first, "number")
+    return f"json: cannot unmarshal {kind} into Go value of type map[string]interface {{}}"
+
+
+def _syntax_error(text: str) -> tuple[str, int, int] | None:
     try:
         # Texts, for a number of thousands of digits costs a lot and is no mistake of this kind.
         json.loads(text, parse_int=str, parse_float=str)

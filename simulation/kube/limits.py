@@ -366,3 +366,14 @@ WATCH_PART_BYTES_MAX = 128 * 1024
 VIRTUAL_CHANGES_KEPT_MAX = 5_000
 """Changes kept for watches of each kind that is computed on read. In the large lab, that's about a minute of
 Lease renewals."""
+
+
+JOB_RULES_MAX = 20
+EXIT_CODES_MAX = 255
+"""Rules in a Job's failure or success policy, and exit codes in one rule, as in Kubernetes."""
+UNLIMITED_INDEXES_MAX = 100_000
+"""Completions of a Job that has backoffLimitPerIndex but no maxFailedIndexes, as in Kubernetes."""
+TOKEN_EXPIRATION_MAX = 2**32
+"""The expirationSeconds of a volume's service account token, as in Kubernetes."""
+ERROR_DIFF_LINES_MAX = 60
+"""Lines of the diff in an error about an immutable spec. More would push the error off the screen."""

@@ -227,6 +227,10 @@ class World(Cluster):
     def lookup(self, kind: str, key: str) -> AnyObject | None:
         return reads.lookup_by_key(self, kind, key)
 
+    def is_replaying_old_engine(self) -> bool:
+        """Return whether this moment first ran on an engine before 13, which validated less."""
+        return self.now < self.heartbeats.state.drifts_after
+
     def lookup_virtual(self, kind: str, key: str, verb: str) -> AnyObject | None:
         return reads.lookup_virtual(self, kind, key, verb)
 

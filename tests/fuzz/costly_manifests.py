@@ -127,8 +127,9 @@ def _schemas(random: Random) -> tuple[str, ...]:
     long = jq(_text(width * 50))
     nested: dict[str, Any] = {"type": "object"}
     for _ in range(random.choice((2, 6, 12))):
-        nested = {"properties": {"a": {"default": _times(8, {}), "items": nested}}}
-    names = f'[range({width})|{{key:"k\\(.)",value:{{default:1}}}}]|from_entries'
+        field = {"type": "array", "default": _times(8, {}), "items": nested}
+        nested = {"type": "object", "properties": {"a": field}}
+    names = f'[range({width})|{{key:"k\\(.)",value:{{type:"integer",default:1}}}}]|from_entries'
     schema, item = random.choice(
         (
             ({"pattern": random.choice(PATTERNS)}, "ab" * max(1, 2_000 // count)),
@@ -137,13 +138,14 @@ def _schemas(random: Random) -> tuple[str, ...]:
             ({"enum": jq(f"[range({width})|[.]]")}, [-1]),
             ({"enum": [long]}, "b"),
             ({"required": jq(f'[range({width})|"k\\(.)"]')}, {}),
-            ({"properties": {"a": {"default": long}}}, {}),
+            ({"properties": {"a": {"type": "string", "default": long}}}, {}),
             ({"properties": jq(names)}, {}),
             ({"x-kubernetes-validations": [{"rule": "false", "message": long}]}, 1),
             ({"x-kubernetes-validations": jq(f'[range({width})|{{rule:"self<\\(.)+2"}}]')}, 1),
             (nested, {}),
         )
     )
+    schema = {"x-kubernetes-preserve-unknown-fields": True, **schema}
     return _custom(random, {"type": "array", "items": schema}, _times(count, item))
 
 

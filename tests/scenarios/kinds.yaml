@@ -40,7 +40,7 @@ ports: [{port: 80}]
 ---
 {apiVersion: v1, kind: PodTemplate, metadata: {name: cutting}, template: {spec: {containers: [{name: a, image: nginx}]}}}
 ---
-{apiVersion: apps/v1, kind: ControllerRevision, metadata: {name: spring}, revision: 1}
+{apiVersion: apps/v1, kind: ControllerRevision, metadata: {name: spring}, revision: 1, data: {}}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -4,6 +4,7 @@ from clusterlab.content import limits
 from clusterlab.content.tasks.concealment import conceal_setup
 from clusterlab.content.tasks.schema import Task
 from simulation.kernel.units import MINUTE, Duration
+from simulation.kube.api.validation.waivers import waive_rules
 from simulation.lab.lab import Lab
 from simulation.scenarios.runner import Runner, Snapshot
 
@@ -26,7 +27,9 @@ def prepare_lab(task: Task, base: Snapshot) -> Lab:
     sandbox = open_sandbox(base, task.files)
     world = sandbox.lab.world
     world.records_commands = False
-    for code, output in sandbox.run(definition.setup):
+    with waive_rules():
+        results = sandbox.run(definition.setup)
+    for code, output in results:
         if code:
             raise SetupFailed(f"This setup command failed:\n{output}")
     if not definition.shows:

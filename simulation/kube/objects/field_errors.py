@@ -164,7 +164,7 @@ def validate_port_name(path: str, name: str) -> ErrorList:
     """Return what is wrong with the name of a port."""
     found: ErrorList = []
     if len(name) > PORT_NAME_MAX:
-        found.append(invalid_value(path, name, f"must be no more than {PORT_NAME_MAX} bytes"))
+        found.append(invalid_value(path, name, f"must be no more than {PORT_NAME_MAX} characters"))
     if not re.fullmatch(r"[-a-z0-9]+", name):
         text = "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)"
         found.append(invalid_value(path, name, text))
@@ -190,7 +190,7 @@ def _formed(path: str, name: str, most: int, form: re.Pattern[str], text: str) -
     """Return what is wrong with a name that has to have a form, and may be only so long."""
     found: ErrorList = []
     if len(name) > most:
-        found.append(invalid_value(path, name, f"must be no more than {most} bytes"))
+        found.append(invalid_value(path, name, f"must be no more than {most} characters"))
     if not form.fullmatch(name):
         found.append(invalid_value(path, name, text))
     return found

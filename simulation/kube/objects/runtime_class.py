@@ -55,7 +55,8 @@ def _check(content: dict[str, Any]) -> ErrorList:
     scheduling = content.get("scheduling") or {}
     found += validate_labels("scheduling.nodeSelector", scheduling.get("nodeSelector") or {})
     for number, each in enumerate(scheduling.get("tolerations") or ()):
-        found += validate_toleration(f"scheduling.tolerations[{number}]", each)
+        # The API server repeats the field in this path.
+        found += validate_toleration(f"scheduling.tolerations.tolerations[{number}]", each)
     return found
 
 

@@ -20,6 +20,7 @@ from simulation.kube.api.defaults.objects import with_defaults
 from simulation.kube.api.registry.dispatch import commit
 from simulation.kube.api.registry.manifests import decode_manifest
 from simulation.kube.api.server import Server
+from simulation.kube.api.validation.waivers import waive_rules
 from simulation.kube.controllers.framework import history
 from simulation.kube.faults.inventory import addresses_of_worker, plug_in
 from simulation.kube.kubelet.bootstrap import add_running_pod
@@ -176,7 +177,8 @@ def _objects_of(world: World, text: str) -> list[AnyObject]:
         meta = content["metadata"]
         if KINDS[content["kind"]].namespaced:
             meta = {"namespace": "default", **meta}
-        obj = decode_manifest(world, content["kind"], {**content, "metadata": meta})
+        with waive_rules():
+            obj = decode_manifest(world, content["kind"], {**content, "metadata": meta})
         assert not isinstance(obj, Refused), f"{meta['name']}: {obj}"
         found.append(obj)
     return found

@@ -104,7 +104,9 @@ def test_every_client_is_refused_in_the_same_words(lab, client, kind, name, body
     said = CLIENTS[client](lab, kind, name, body)
 
     told = [line for line in said.splitlines() if not line.startswith(("Note: ", "Warning: "))]
-    assert told == [f'The {kind} "{name}" is invalid: {why}']
+    message, _, diff = "\n".join(told).partition("\n {\n")
+    assert message == f'The {kind} "{name}" is invalid: {why}'
+    assert ('"Env"' in diff) == (POD in why)
 
 
 def test_all_that_is_wrong_with_a_new_selector_is_told(lab):
@@ -123,7 +125,7 @@ def test_what_a_patch_may_not_change_no_other_verb_changes(lab, change):
     came = typed(lab, f"kubectl set {change}")
 
     assert came.stderr.startswith("error: failed to patch ")
-    assert came.stderr.endswith(f'Pod "report" is invalid: spec: Forbidden: {POD}\n')
+    assert f'Pod "report" is invalid: spec: Forbidden: {POD}\n' in came.stderr
 
 
 def test_every_kind_that_kubectl_lists_opens_in_the_inspector(lab):

@@ -344,11 +344,12 @@ def test_a_resource_under_the_wrong_api_group_is_pointed_out(lab):
     assert wrong == [{"resource": "deployments", "group": "apps"}]
 
 
-def test_nulls_in_a_role_are_left_out(lab):
+def test_nulls_in_a_role_are_empty_strings(lab):
     rule = {"apiGroups": [None], "resources": [None], "verbs": ["get"]}
     apply(lab, "Role", "odd", "rbac.authorization.k8s.io/v1", rules=[rule])
 
-    assert facts(lab, "Role", "default/odd")["rules"] == []
+    [shown] = facts(lab, "Role", "default/odd")["rules"]
+    assert shown["resources"] == [""]
 
 
 def test_the_inspector_gets_the_sizes_of_a_secret_but_not_its_values(lab):

@@ -14,6 +14,7 @@ from simulation.kube.api.admission import service_allocator
 from simulation.kube.api.defaults import pods
 from simulation.kube.api.validation.batch import CONTROLLER_UID_LABEL
 from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.field_errors import ErrorList
 from simulation.kube.objects.meta import LabelSelector
 from simulation.kube.objects.pod import Pod, Toleration
 from simulation.kube.objects.service import Ingress, IngressClass, Service
@@ -137,6 +138,24 @@ def check_pod_priority(obj: "AnyObject", store: "Store") -> str:
         f'pods "{pod}" is forbidden: the integer value of priority ({given}) must not be provided in '
         f"pod spec; priority admission controller computed {computed} from the given PriorityClass name"
     )
+
+
+def check_preemption_policy(obj: "AnyObject", store: "Store") -> ErrorList:
+    """Return an error if a pod sets a preemptionPolicy that differs from its class's."""
+    if (
+        not isinstance(obj, Pod)
+        or not obj.spec.preemption_policy
+        or check_priority_class(obj, store)
+    ):
+        return []
+    bare = replace(obj, spec=replace(obj.spec, priority=None, preemption_policy=None))
+    given, computed = obj.spec.preemption_policy, _with_priority(bare, store).spec.preemption_policy
+    text = (
+        f'pods "{obj.metadata.name or obj.metadata.generate_name}" is forbidden: the string value of '
+        f"PreemptionPolicy ({given}) must not be provided in pod spec; priority admission controller "
+        f"computed {computed} from the given PriorityClass name"
+    )
+    return [] if given == computed else [("spec.preemptionPolicy", text)]
 
 
 def check_single_default_priority(obj: "AnyObject", store: "Store") -> str:

@@ -9,7 +9,7 @@ from typing import Any
 
 from simulation.formats import quantities
 from simulation.kernel.records import Json
-from simulation.kube.objects.field_errors import ErrorList, invalid_value
+from simulation.kube.objects.field_errors import ErrorList, invalid_value, validate_enum
 from simulation.kube.rules.pod_resources import is_pod_level_resource
 
 
@@ -22,7 +22,7 @@ def validate_pod_resources(path: str, spec: Json) -> ErrorList:
         for name in given.get(field) or {}:
             if not is_pod_level_resource(name):
                 where = f"{path}.resources.{field}[{name}]"
-                found.append(invalid_value(where, name, "must be a supported pod-level resource"))
+                found += validate_enum(where, name, ("cpu", "hugepages-", "memory"))
     for name, text in (given.get("requests") or {}).items():
         total = asked(containers, name)
         if total is not None and quantities.parse_quantity(text) < quantities.parse_quantity(total):
@@ -40,7 +40,7 @@ def _beyond(path: str, containers: Sequence[Json], most: Json) -> ErrorList:
                 most[name]
             ):
                 limit = quantities.canonicalize(most[name])
-                where = f"{path}.containers[{number}].resources.limits[{name}]"
+                where = f"{path}.resources.containers[{number}][{name}].limits"
                 words = f"must be less than or equal to pod limits of {limit}"
                 found.append(invalid_value(where, quantities.canonicalize(text), words))
     return found

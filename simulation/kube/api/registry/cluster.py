@@ -13,5 +13,8 @@ class RegistryCluster(CoreCluster, Protocol):
     def lookup_virtual(self, kind: str, key: str, verb: str) -> AnyObject | None:
         """Return an object that exists without being stored, if the verb can change it."""
 
+    def is_replaying_old_engine(self) -> bool:
+        """Return whether this moment first ran on an engine before 13, which validated less."""
+
     def on_commit(self, change: Change) -> None:
         """Called after each change to the store."""

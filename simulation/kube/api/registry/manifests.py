@@ -9,7 +9,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from simulation.kernel.records import Json
-from simulation.kube.api.admission.mutation import mutate_object
+from simulation.kube.api.admission.mutation import check_preemption_policy, mutate_object
 from simulation.kube.api.admission.namespace_lifecycle import check_namespace
 from simulation.kube.api.admission.storage import check_claim_resize
 from simulation.kube.api.defaults.objects import with_defaults
@@ -31,12 +31,16 @@ from simulation.kube.api.serialization.field_validation import (
 )
 from simulation.kube.api.serialization.string_data import merge_string_data
 from simulation.kube.api.validation.ephemeral_containers import forbid_ephemeral_on_create
-from simulation.kube.api.validation.objects import RATCHETED_KINDS, validate_object
+from simulation.kube.api.validation.objects import (
+    drop_existing_errors,
+    validate_object,
+)
 from simulation.kube.api.validation.updates import (
     prepare_for_update,
     validate_selector_update,
     validate_update,
 )
+from simulation.kube.api.validation.waivers import waivable, waive_rules
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.field_errors import ErrorList, invalid_value
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
@@ -71,13 +75,12 @@ def decode_manifest(
         content = prune_unknown_fields(kind, content)
     if stored is not None:
         content = prepare_for_update(kind, stored, content)
-    bad = validate_object(kind, content) + (
-        forbid_ephemeral_on_create(kind, content) if live is None else []
-    )
-    if bad and stored is not None and kind in RATCHETED_KINDS:
-        is_same = content.get("spec") == stored.get("spec")
-        tolerated = validate_object(kind, stored) if is_same else []
-        bad = [each for each in bad if each not in tolerated]
+    with waive_rules(cluster.is_replaying_old_engine()):
+        bad = validate_object(kind, content)
+    if stored is None:
+        bad += forbid_ephemeral_on_create(kind, content)
+    elif bad:
+        bad = drop_existing_errors(kind, bad, content, stored)
     if bad and stored is not None:
         # Both are told, as there: that it does not match the template, and that it cannot be changed.
         bad += validate_selector_update(kind, stored, content)
@@ -98,6 +101,10 @@ def decode_new_object(cluster: RegistryCluster, kind: str, content: Json) -> Any
     obj = decode_manifest(cluster, kind, content)
     if isinstance(obj, Refused):
         return obj
+    # Controllers skip this check, so that a stored workload's pods are still replaced.
+    with waive_rules(cluster.is_replaying_old_engine()):
+        if wrong := waivable(check_preemption_policy(obj, cluster.store)):
+            return Refused(403, "Forbidden", wrong[0][1], tuple(wrong))
     kept = ("name", "generate_name", "namespace", *CHANGEABLE)
     return replace(obj, metadata=ObjectMeta(**{name: getattr(obj.metadata, name) for name in kept}))
 
@@ -251,8 +258,10 @@ def _bad_request(message: str, causes: ErrorList) -> Refused:
 
 def _invalid(kind: str, content: Json, found: ErrorList) -> Refused:
     name = str(metadata_of(content).get("name") or "")
+    found = list(dict.fromkeys(found))
     refused = writes.invalid(kind, name, *(text for _, text in found))
-    return replace(refused, causes=tuple(found))
+    # The editor shows each cause on one line, so only the message keeps a diff.
+    return replace(refused, causes=tuple((path, text.partition("\n")[0]) for path, text in found))
 
 
 def _without_namespace(cluster: RegistryCluster, kind: str, content: Json) -> Refused | None:

@@ -4,6 +4,7 @@ Follows WarningsOnCreate and WarningsOnUpdate in pkg/registry/*/strategy.go, wit
 pkg/api/*/warnings.go. Controllers ignore warnings, so their writes aren't checked.
 """
 
+import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
@@ -13,6 +14,8 @@ from simulation.kube.api.admission import pod_security
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.field_errors import validate_dns_label
 from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.objects.service import Ingress, IngressClass
+from simulation.kube.rules.ingress_class import is_served
 
 if TYPE_CHECKING:
     from simulation.kernel.calendar import Calendar
@@ -42,6 +45,11 @@ VOLUMES = {
     "cephfs": "deprecated in v1.28, non-functional in v1.31+",
     "rbd": "deprecated in v1.28, non-functional in v1.31+",
 }
+LITERAL_PATH = re.compile(r"[A-Za-z0-9._/-]*")
+NGINX_REFUSES = (
+    "a standard ingress-nginx installation refuses this Ingress, but ClusterLab has no admission "
+    "webhook. Use pathType: ImplementationSpecific."
+)
 NO_SELECTOR = "a null labelSelector results in matching no pod"
 TERMS = "requiredDuringSchedulingIgnoredDuringExecution"
 WISHES = "preferredDuringSchedulingIgnoredDuringExecution"
@@ -57,6 +65,8 @@ def collect_warnings(
     found = [DEPRECATION_WARNINGS[kind]] if kind in DEPRECATION_WARNINGS else []
     if before is None or _counts(obj, before):
         found += _of(kind, to_json(obj, calendar), before is None)
+    if isinstance(obj, Ingress) and is_served(store.list(IngressClass), obj):
+        found += _nginx_paths(to_json(obj, calendar).get("spec") or {})
     return (*dict.fromkeys(found), *pod_security.security_warnings(obj, store, before))
 
 
@@ -278,6 +288,18 @@ def _ingress(_: Json, meta: Json, spec: Json) -> Texts:
     name = "kubernetes.io/ingress.class"
     if name in (meta.get("annotations") or {}) and spec.get("ingressClassName") is None:
         yield f"annotation \"{name}\" is deprecated, please use 'spec.ingressClassName' instead"
+
+
+def _nginx_paths(spec: Json) -> list[str]:
+    """Warn about the paths that ingress-nginx's webhook refuses (strict-validate-path-type)."""
+    found = [
+        f"path {each['path']} cannot be used with pathType {each['pathType']}"
+        for rule in spec.get("rules") or ()
+        for each in (rule.get("http") or {}).get("paths") or ()
+        if each.get("pathType") in ("Exact", "Prefix")
+        and not LITERAL_PATH.fullmatch(each.get("path") or "")
+    ]
+    return [*found, NGINX_REFUSES] if found else []
 
 
 def _claim(_: Json, meta: Json, spec: Json) -> Texts:

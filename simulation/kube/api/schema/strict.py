@@ -145,8 +145,9 @@ def _strict_structure(owner: str, field: str, type: str, value: Any, path: str) 
     if not isinstance(value, dict):
         return [(path, _wrong(value, owner, path, go_type(owner, field, type)))]
     found: ErrorList = []
-    for key, one in value.items():
-        where = f"{path}.{key}" if path else key
+    # kubectl sends the keys in sorted order, whatever their order in the file.
+    for key in sorted(value, key=str):
+        where, one = f"{path}.{key}" if path else key, value[key]
         if key not in fields:
             found.append((where, f'unknown field "{where}"'))
         else:
@@ -233,13 +234,19 @@ MAPS_OF_TEXTS = frozenset(
 )
 
 
-def drop_nulls(value: Any, key: str = "") -> Any:
+def drop_nulls(value: Any, key: str = "", type: str = "a") -> Any:
     """Treat null as Go does: as an absent field, an empty item or an empty string."""
     if isinstance(value, dict):
-        if key in MAPS_OF_TEXTS:
+        fields = struct_fields().get(type, {})
+        if key in MAPS_OF_TEXTS and not fields:
             return {name: "" if each is None else each for name, each in value.items()}
-        return {name: drop_nulls(each, name) for name, each in value.items() if each is not None}
+        return {
+            name: drop_nulls(each, name, fields.get(name, "a"))
+            for name, each in value.items()
+            if each is not None
+        }
     if isinstance(value, list):
-        empty: Any = "" if any(isinstance(each, str) for each in value) else {}
-        return [empty if each is None else drop_nulls(each) for each in value]
+        has_strings = type == "*s" or any(isinstance(each, str) for each in value)
+        empty: Any = "" if has_strings else 0 if type == "*i" else {}
+        return [empty if each is None else drop_nulls(each, "", type[1:]) for each in value]
     return value

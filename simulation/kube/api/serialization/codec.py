@@ -187,7 +187,7 @@ def from_json(content: dict[str, Any], calendar: Calendar) -> AnyObject:
     """Decode an object from the API's JSON. Raise DecodeError if a value has the wrong type."""
     kind = str(content.get("kind", ""))
     info = KINDS.get(kind)
-    content = to_storage_version(canonicalize_quantities(kind, drop_nulls(content)))
+    content = to_storage_version(canonicalize_quantities(kind, drop_nulls(content, type=kind)))
     if kind == "Pod":
         content = token_volumes.strip_token_volume(content)
     body = {key: value for key, value in content.items() if key != "kind"}

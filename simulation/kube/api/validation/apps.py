@@ -3,8 +3,11 @@
 Follows pkg/apis/apps/validation, including the order in which errors are reported.
 """
 
+import re
+
 from simulation.kernel.records import Json
 from simulation.kube.api.validation import pods, storage
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.objects.field_errors import (
     ErrorList,
     GoStruct,
@@ -121,7 +124,7 @@ def _strategy(spec: Json) -> ErrorList:
     surge, unavailable = rolling.get("maxSurge", "25%"), rolling.get("maxUnavailable", "25%")
     found = validate_int_or_percent(f"{path}.maxUnavailable", unavailable)
     found += validate_int_or_percent(f"{path}.maxSurge", surge)
-    if str(surge) in ("0", "0%") and str(unavailable) in ("0", "0%"):
+    if not _counts(surge) and not _counts(unavailable):
         text = "may not be 0 when `maxSurge` is 0"
         found.append(invalid_value(f"{path}.maxUnavailable", unavailable, text))
     return found + validate_max_100_percent(f"{path}.maxUnavailable", unavailable)
@@ -161,6 +164,8 @@ def _daemonset_strategy(spec: Json) -> ErrorList:
         fields = {"MaxUnavailable": "maxUnavailable", "MaxSurge": "maxSurge"}
         shown = _shown(sort, strategy.get("rollingUpdate"), **fields)
         return validate_enum("spec.updateStrategy", shown, ("RollingUpdate", "OnDelete"))
+    if sort == "OnDelete":
+        return []
     rolling = strategy.get("rollingUpdate") or {}
     surge, unavailable = rolling.get("maxSurge", 0), rolling.get("maxUnavailable", 1)
     found = validate_int_or_percent(f"{path}.maxUnavailable", unavailable)
@@ -172,11 +177,16 @@ def _daemonset_strategy(spec: Json) -> ErrorList:
         found.append(invalid_value(f"{path}.maxSurge", surge, text))
     if all(none):
         found.append(required(f"{path}.maxUnavailable", "cannot be 0 when maxSurge is 0"))
+    found += waivable(validate_max_100_percent(f"{path}.maxSurge", surge))
     return found + validate_max_100_percent(f"{path}.maxUnavailable", unavailable)
 
 
 def _counts(amount: int | str) -> bool:
-    return amount != 0 if isinstance(amount, int) else amount.endswith("%") and amount != "0%"
+    return (
+        amount != 0
+        if isinstance(amount, int)
+        else bool(re.fullmatch(r"[0-9]+%?", amount)) and amount not in ("0", "0%")
+    )
 
 
 # --- stateful sets
@@ -219,6 +229,10 @@ def _statefulset_policies(spec: Json) -> ErrorList:
         found += validate_non_negative(
             "spec.updateStrategy.rollingUpdate", rolling or {}, "partition"
         )
+    if sort == "OnDelete" and rolling is not None:
+        shown = GoStruct(Partition=rolling.get("partition", 0), MaxUnavailable=None)
+        text = "only allowed for updateStrategy 'RollingUpdate'"
+        found += waivable([invalid_value("spec.updateStrategy.rollingUpdate", shown, text)])
     kept = spec.get("persistentVolumeClaimRetentionPolicy") or {}
     for name in ("whenDeleted", "whenScaled"):
         path = f"spec.persistentVolumeClaimRetentionPolicy.{name}"
@@ -238,5 +252,6 @@ def _with_claims(spec: Json) -> Json:
         {"persistentVolumeClaim": {"claimName": each}, "name": each}
         for each in dict.fromkeys(names)
     ]
-    volumes += [each for each in inner.get("volumes") or () if each.get("name") not in names]
+    claimed = set(names)
+    volumes += [each for each in inner.get("volumes") or () if each.get("name") not in claimed]
     return {**template, "spec": {**inner, "volumes": volumes}} if names else template

@@ -1,9 +1,10 @@
 """HorizontalPodAutoscaler validation (pkg/apis/autoscaling/validation)."""
 
-from collections.abc import Iterable
-
 from simulation.formats import quantities
 from simulation.kernel.records import Json
+from simulation.kube.api.validation.common import check_nonempty, require, validate_path_segment
+from simulation.kube.api.validation.containers import validate_resource_name
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.objects.field_errors import (
     ErrorList,
     forbidden,
@@ -29,6 +30,11 @@ ENOUGH = {
     "resource": "must set either a target raw value or a target utilization",
 }
 """What is said of a target without an amount."""
+EXCLUSIVE = {
+    "containerResource": "may not set both a target raw value and a target utilization",
+    "external": "may not set both a target value for metric and a per-pod target",
+    "resource": "may not set both a target raw value and a target utilization",
+}
 AMOUNTS = {
     **dict.fromkeys(("containerResource", "resource"), ("averageUtilization", "averageValue")),
     **dict.fromkeys(("external", "object"), ("averageValue", "value")),
@@ -72,19 +78,37 @@ def _reference(path: str, given: Json) -> ErrorList:
     return found
 
 
-def _needed(path: str, given: Json, names: Iterable[str]) -> ErrorList:
-    return [required(f"{path}.{name}") for name in names if not given.get(name)]
+def _needed(path: str, given: Json, names: tuple[str, ...]) -> ErrorList:
+    found = require(path, given, *names)
+    for name in names:
+        found += waivable(check_nonempty(path, given, name, validate_path_segment))
+    if (version := given.get("apiVersion", "")).count("/") > 1:
+        text = f"unexpected GroupVersion string: {version}"
+        found += waivable([invalid_value(f"{path}.apiVersion", version, text)])
+    return found
 
 
 def _metric(path: str, each: Json) -> ErrorList:
     sort = each.get("type") or ""
     found = [] if sort else [required(f"{path}.type", "must specify a metric source type")]
-    if sort not in METRIC_SORTS:
-        return found + validate_enum(f"{path}.type", sort, METRIC_SORTS)
-    field = METRIC_SORTS[sort]
-    where, source = f"{path}.{field}", each.get(field)
-    if source is None:
-        return [required(where, "must populate information for the given metric source")]
+    found += validate_enum(f"{path}.type", sort, METRIC_SORTS)
+    field, given = METRIC_SORTS.get(sort), [name for name in METRIC_SORTS.values() if name in each]
+    if field in given:
+        found += _source(f"{path}.{field}", each[field], field)
+    elif field:
+        found.append(
+            required(f"{path}.{field}", "must populate information for the given metric source")
+        )
+    if len(given) > 1:
+        text = "must populate the given metric source only"
+        found += waivable([forbidden(f"{path}.{name}", text) for name in given if name != field])
+    return found
+
+
+def _source(where: str, source: Json, field: str) -> ErrorList:
+    found = waivable(
+        check_nonempty(f"{where}.metric", source.get("metric", {}), "name", validate_path_segment)
+    )
     if field == "object":
         described = source.get("describedObject") or {}
         found += _needed(f"{where}.describedObject", described, ("kind", "name"))
@@ -94,6 +118,7 @@ def _metric(path: str, each: Json) -> ErrorList:
     elif not source.get("name"):
         found.append(required(f"{where}.name", "must specify a resource name"))
     if field == "containerResource":
+        found += waivable(check_nonempty(where, source, "name", validate_resource_name))
         name = source.get("container")
         text = "must specify a container"
         found += (
@@ -119,6 +144,8 @@ def _target(path: str, target: Json, field: str) -> ErrorList:
         found.append(invalid_value(f"{path}.averageUtilization", share, "must be greater than 0"))
     if all(target.get(name) is None for name in AMOUNTS[field]):
         found.append(required(f"{path}.{AMOUNTS[field][0]}", ENOUGH[field]))
+    elif field in EXCLUSIVE and all(name in target for name in AMOUNTS[field]):
+        found += waivable([forbidden(f"{path}.{AMOUNTS[field][1]}", EXCLUSIVE[field])])
     return found
 
 

@@ -5,38 +5,111 @@ import re
 from simulation.kernel.calendar import is_time_zone
 from simulation.kernel.records import Json
 from simulation.kube.api.validation import pods
+from simulation.kube.api.validation.job_policies import validate_job_policies
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.limits import CRONJOB_NAME_MAX, INDEXED_PARALLELISM_MAX
 from simulation.kube.objects.field_errors import (
     ErrorList,
     invalid_value,
     required,
+    selector_as_struct,
     validate_dns_label,
     validate_enum,
+    validate_label_selector,
+    validate_labels,
     validate_non_negative,
 )
 from simulation.kube.rules.cron import DESCRIPTORS, FIELDS
 
 CONTROLLER_UID_LABEL = "batch.kubernetes.io/controller-uid"
+JOB_NAME_LABEL = "batch.kubernetes.io/job-name"
+UNASSIGNED_UID = "00000000-0000-4000-8000-000000000000"
+"""Stands in for the UID of a new Job, which a lab only assigns after validation."""
 
 
 MODES = ("NonIndexed", "Indexed")
 
 
 def validate_job(content: Json) -> ErrorList:
-    """Validate a Job. A selector that was generated from the Job's own UID is accepted."""
+    """Validate a Job, with the selector and labels that the API server generates for it."""
     spec, meta = content.get("spec") or {}, content.get("metadata") or {}
-    uid, name = meta.get("uid"), meta.get("name") or ""
-    if uid and spec.get("selector") == {"matchLabels": {CONTROLLER_UID_LABEL: uid}}:
-        spec = {name: value for name, value in spec.items() if name != "selector"}
+    name, template = meta.get("name") or "", spec.get("template") or {}
+    selector, labels = spec.get("selector"), template.get("metadata", {}).get("labels")
+    found: ErrorList = []
     if not spec.get("manualSelector"):
-        spec = {**spec, "template": _labelled(spec.get("template") or {}, name)}
-    return _job_spec("spec", spec) + _last_pod(spec, name)
+        uid = meta.get("uid") or UNASSIGNED_UID
+        generated = {
+            CONTROLLER_UID_LABEL: uid,
+            JOB_NAME_LABEL: name,
+            "controller-uid": uid,
+            "job-name": name,
+        }
+        labels = {**generated, **(labels or {})}
+        found += waivable(
+            [
+                invalid_value(f"spec.template.metadata.labels[{key}]", labels, f"must be '{value}'")
+                for key, value in generated.items()
+                if name and labels[key] != value
+            ]
+        )
+        given = selector or {}
+        selector = {
+            **given,
+            "matchLabels": {CONTROLLER_UID_LABEL: uid, **given.get("matchLabels", {})},
+        }
+        if not pods.selector_matches(selector, generated):
+            found.append(
+                invalid_value(
+                    "spec.selector", selector_as_struct(selector), "`selector` not auto-generated"
+                )
+            )
+        spec = {**spec, "template": _labelled(template, name)}
+        if not meta.get("labels"):
+            # A Job without labels shares its template's labels.
+            own = template.get("metadata", {}).get("labels")
+            found = waivable(validate_labels("metadata.labels", labels if own else {})) + found
+    if "completions" not in spec and "parallelism" not in spec:
+        spec = {**spec, "completions": 1}
+    return (
+        found
+        + _job_spec("spec", spec)
+        + _selector("spec", selector, labels)
+        + _last_pod(spec, name)
+    )
+
+
+def _selector(path: str, selector: Json | None, labels: Json | None) -> ErrorList:
+    if not selector:
+        found = [required(f"{path}.selector")]
+    else:
+        found = waivable(validate_label_selector(f"{path}.selector", selector))
+        if found or pods.selector_matches(selector, labels or {}):
+            return found
+    text = "`selector` does not match template `labels`"
+    return [*found, invalid_value(f"{path}.template.metadata.labels", labels, text)]
+
+
+def _job_template(path: str, spec: Json) -> ErrorList:
+    found: ErrorList = []
+    if "selector" in spec:
+        found.append(
+            invalid_value(
+                f"{path}.selector",
+                selector_as_struct(spec["selector"]),
+                "`selector` will be auto-generated",
+            )
+        )
+    if spec.get("manualSelector"):
+        labels = spec.get("template", {}).get("metadata", {}).get("labels")
+        found += validate_enum(f"{path}.manualSelector", True, ("nil", "false"))
+        found = waivable(found) or _selector(path, spec.get("selector"), labels)
+    return _job_spec(path, spec) + found
 
 
 def _labelled(template: Json, name: str) -> Json:
     """Return a template with the label that its pods will have: not every name of a Job can be one."""
     meta = template.get("metadata") or {}
-    labels = {**(meta.get("labels") or {}), "batch.kubernetes.io/job-name": name}
+    labels = {**(meta.get("labels") or {}), JOB_NAME_LABEL: name}
     return {**template, "metadata": {**meta, "labels": labels}}
 
 
@@ -58,17 +131,8 @@ def _job_spec(path: str, spec: Json) -> ErrorList:
     found = validate_non_negative(path, spec, *numbers, "ttlSecondsAfterFinished") + _mode(
         path, spec
     )
-    if spec.get("selector") is not None and not spec.get("manualSelector"):
-        text = "`selector` not auto-generated"
-        found.append(invalid_value(f"{path}.selector", spec["selector"], text))
+    found += waivable(validate_job_policies(path, spec))
     given = spec.get("template") or {}
-    if spec.get("manualSelector"):
-        labels = (given.get("metadata") or {}).get("labels") or {}
-        if not spec.get("selector"):
-            found.append(required(f"{path}.selector"))
-        elif not pods.selector_matches(spec["selector"], labels):
-            text = "`selector` does not match template `labels`"
-            found.append(invalid_value(f"{path}.template.metadata.labels", labels, text))
     found += pods.validate_pod_template(f"{path}.template", given)
     where = f"{path}.template.spec.restartPolicy"
     policy = (given.get("spec") or {}).get("restartPolicy") or "Always"
@@ -111,7 +175,9 @@ def validate_cron_job(content: Json) -> ErrorList:
     if spec.get("concurrencyPolicy"):
         allowed = ("Allow", "Forbid", "Replace")
         found += validate_enum("spec.concurrencyPolicy", spec["concurrencyPolicy"], allowed)
-    found += _job_spec("spec.jobTemplate.spec", (spec.get("jobTemplate") or {}).get("spec") or {})
+    found += _job_template(
+        "spec.jobTemplate.spec", (spec.get("jobTemplate") or {}).get("spec") or {}
+    )
     return found + validate_non_negative(
         "spec", spec, "successfulJobsHistoryLimit", "failedJobsHistoryLimit"
     )

@@ -4,12 +4,16 @@ Follows validateContainers and validateInitContainers in pkg/apis/core/validatio
 order of errors.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from simulation.formats import quantities
 from simulation.kernel.records import Json
 from simulation.kube.api.validation import downward_api, security_context
+from simulation.kube.api.validation.common import items
+from simulation.kube.api.validation.container_policies import validate_container_policies
+from simulation.kube.api.validation.mounts import validate_devices, validate_mount_options
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.limits import INT32_MAX
 from simulation.kube.objects.field_errors import (
     NON_NEGATIVE_MESSAGE,
@@ -25,6 +29,7 @@ from simulation.kube.objects.field_errors import (
     validate_dns_subdomain,
     validate_enum,
     validate_header_name,
+    validate_label_key,
     validate_non_negative,
     validate_port_name,
     validate_port_number,
@@ -42,8 +47,8 @@ SOURCES = "`fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`"
 TOO_MANY = "may not have more than one field specified at a time"
 
 
-def validate_containers(path: str, spec: Json, volumes: set[str]) -> ErrorList:
-    """Validate a pod's containers. volumes: the names of the pod's volumes."""
+def validate_containers(path: str, spec: Json, volumes: dict[str, Json]) -> ErrorList:
+    """Validate a pod's containers. volumes: the pod's valid volumes, by name."""
     found: ErrorList = [] if spec.get("containers") else [required(f"{path}.containers")]
     names: set[str] = set()
     for field in ("containers", "initContainers"):
@@ -55,12 +60,16 @@ def validate_containers(path: str, spec: Json, volumes: set[str]) -> ErrorList:
             names.add(name)
             is_short = field == "initContainers" and each.get("restartPolicy") is None
             found += _no_life(where, each) if is_short else life(where, each)
+            found += waivable(validate_container_policies(where, each, spec))
+            if field == "initContainers":
+                # The API server checks each one as a list of its own.
+                found += waivable(_host_ports([(f"{path}.{field}[0]", each)]))
         if field == "containers":
-            found += _host_ports(path, spec)
+            found += _host_ports(items(path, spec, field))
     return found + _own_host_ports(path, spec)
 
 
-def validate_container_common(path: str, each: Json, volumes: set[str]) -> ErrorList:
+def validate_container_common(path: str, each: Json, volumes: dict[str, Json]) -> ErrorList:
     """Validate the fields that all types of containers share, which excludes probes and hooks."""
     name = each.get("name")
     found = validate_dns_label(f"{path}.name", name) if name else [required(f"{path}.name")]
@@ -74,6 +83,7 @@ def validate_container_common(path: str, each: Json, volumes: set[str]) -> Error
         found += _variable(f"{path}.env[{number}]", variable or {})
     found += _variables(f"{path}.envFrom", each.get("envFrom") or ())
     found += _mounts(f"{path}.volumeMounts", each.get("volumeMounts") or (), volumes)
+    found += waivable(validate_mount_options(path, each) + validate_devices(path, each, volumes))
     if each.get("imagePullPolicy"):
         policies = ("Always", "IfNotPresent", "Never")
         found += validate_enum(f"{path}.imagePullPolicy", each["imagePullPolicy"], policies)
@@ -108,10 +118,10 @@ def _no_life(path: str, each: Json) -> ErrorList:
 # --- ports
 
 
-def _host_ports(path: str, spec: Json) -> ErrorList:
+def _host_ports(containers: Iterable[tuple[str, Json]]) -> ErrorList:
     found: ErrorList = []
     taken: set[str] = set()
-    for number, each in enumerate(spec.get("containers") or ()):
+    for path, each in containers:
         for place, given in enumerate(each.get("ports") or ()):
             if not given.get("hostPort"):
                 continue
@@ -119,7 +129,7 @@ def _host_ports(path: str, spec: Json) -> ErrorList:
                 f"{given.get('protocol') or 'TCP'}/{given.get('hostIP') or ''}/{given['hostPort']}"
             )
             if name in taken:
-                where = f"{path}.containers[{number}].ports[{place}].hostPort"
+                where = f"{path}.ports[{place}].hostPort"
                 found.append(duplicate(where, name))
             taken.add(name)
     return found
@@ -233,9 +243,9 @@ def _variables(path: str, sources: Any) -> ErrorList:
 # --- mounts
 
 
-def _mounts(path: str, mounts: Any, volumes: set[str]) -> ErrorList:
+def _mounts(path: str, mounts: Any, volumes: dict[str, Json]) -> ErrorList:
     found: ErrorList = []
-    places: list[str] = []
+    places: set[str] = set()
     for number, each in enumerate(mounts):
         where = f"{path}[{number}]"
         name, place = each.get("name") or "", each.get("mountPath")
@@ -247,7 +257,7 @@ def _mounts(path: str, mounts: Any, volumes: set[str]) -> ErrorList:
             found.append(required(f"{where}.mountPath"))
         elif place in places:
             found.append(invalid_value(f"{where}.mountPath", place, "must be unique"))
-        places.append(place)
+        places.add(place)
         found += _part(path, where, each)
     return found
 
@@ -286,7 +296,7 @@ def _probe(path: str, probe: Json, field: str) -> ErrorList:
     elif grace is not None and grace <= 0:
         found.append(invalid_value(where, grace, "must be greater than 0"))
     threshold = probe.get("successThreshold") or 1
-    if field != "readinessProbe" and threshold > 1:
+    if field != "readinessProbe" and threshold != 1:
         found.append(invalid_value(f"{path}.successThreshold", threshold, "must be 1"))
     return found
 
@@ -336,12 +346,35 @@ def _is_huge(name: str) -> bool:
     return name.startswith("hugepages-")
 
 
-def _amount(path: str, name: str, value: Any) -> ErrorList:
-    found: ErrorList = []
+def validate_resource_name(path: str, name: str) -> ErrorList:
+    """Validate the name of a resource that a container can use."""
+    found = waivable(validate_label_key(path, name))
     if "/" not in name and name not in SHARED and not _is_huge(name):
-        if name not in STANDARD:
+        if name not in STANDARD and not found:
             found.append(invalid_value(path, name, RESOURCE_NAME_MESSAGE))
         found.append(invalid_value(path, name, CONTAINER_TEXT))
+    elif "kubernetes.io/" not in name and "/" in name and (found or name.startswith("requests.")):
+        found += waivable(
+            [invalid_value(path, name, "doesn't follow extended resource name standard")]
+        )
+    return found
+
+
+def _whole_pages(path: str, name: str, value: Any) -> ErrorList:
+    try:
+        size = quantities.parse_quantity(name.removeprefix("hugepages-"))
+        if size > 0 and quantities.parse_quantity(value) % size == 0:
+            return []
+    except (ValueError, ArithmeticError):
+        pass
+    amount = quantities.canonicalize(value)
+    return [invalid_value(path, amount, f"{amount} is not positive integer multiple of {name}")]
+
+
+def _amount(path: str, name: str, value: Any) -> ErrorList:
+    found = validate_resource_name(path, name)
+    if _is_huge(name):
+        found += waivable(_whole_pages(path, name, value))
     amount = quantities.parse_quantity(value)
     if amount < 0:
         found.append(invalid_value(path, quantities.canonicalize(value), NON_NEGATIVE_MESSAGE))

@@ -5,6 +5,13 @@ from typing import Any
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Json
 from simulation.kube.api.schema import cel_rules, structural
+from simulation.kube.api.validation.common import require
+from simulation.kube.api.validation.crd_conventions import (
+    validate_column,
+    validate_conventions,
+    validate_structure,
+)
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.objects.field_errors import (
     ErrorList,
     invalid_value,
@@ -25,6 +32,12 @@ TYPES: dict[str, tuple[type, ...]] = {
     "additionalProperties": (bool, dict),
 }
 """Of what type a schema's own fields have to be, as far as they are read."""
+SHARED_PATHS = {
+    "additionalPrinterColumns": "spec.additionalPrinterColumns",
+    "schema": "spec.validation",
+    "subresources": "spec.subresources",
+}
+"""Where the API server reports a field that is the same in all versions."""
 SCALE_PATHS = {
     "specReplicasPath": (".spec",),
     "statusReplicasPath": (".status",),
@@ -59,24 +72,35 @@ def validate_crd(content: Json, is_stored: bool = False) -> ErrorList:
     if sum(bool(each.get("storage")) for each in versions) != 1:
         text = "must have exactly one version marked as storage version"
         found.append(invalid_value("spec.versions", [each.get("name") for each in versions], text))
+    if not any(each.get("storage") for each in versions):
+        found.append(
+            invalid_value("status.storedVersions", None, "must have at least one stored version")
+        )
+    shared = {
+        field: path
+        for field, path in SHARED_PATHS.items()
+        if all(each.get(field) == versions[0].get(field) for each in versions)
+    }
     for number, each in enumerate(versions):
-        found += _version(f"spec.versions[{number}]", each, is_stored)
-    return found
+        found += _version(f"spec.versions[{number}]", each, is_stored, shared)
+    return found if is_stored else found + waivable(validate_conventions(spec))
 
 
-def _version(path: str, version: Json, is_stored: bool) -> ErrorList:
+def _version(path: str, version: Json, is_stored: bool, shared: dict[str, str]) -> ErrorList:
+    paths = {field: shared.get(field, f"{path}.{field}") for field in SHARED_PATHS}
     found = [] if version.get("name") else [required(f"{path}.name")]
     for number, column in enumerate(version.get("additionalPrinterColumns") or ()):
-        where = f"{path}.additionalPrinterColumns[{number}]"
-        found += [
-            required(f"{where}.{each}") for each in ("name", "jsonPath") if not column.get(each)
-        ]
-    found += _subresources(f"{path}.subresources", version.get("subresources") or {}, is_stored)
+        where = f"{paths['additionalPrinterColumns']}[{number}]"
+        found += require(where, column, "name")
+        found += [] if column.get("jsonPath") else [required(f"{where}.JSONPath")]
+        found += [] if is_stored else waivable(validate_column(where, column))
+    found += _subresources(paths["subresources"], version.get("subresources") or {}, is_stored)
     schema = (version.get("schema") or {}).get("openAPIV3Schema")
-    where = f"{path}.schema.openAPIV3Schema"
     if not schema:
-        return [*found, required(where, "schemas are required")]
-    return found + _schema(where, schema, is_stored)
+        return [*found, required(f"{path}.schema.openAPIV3Schema")]
+    where = f"{paths['schema']}.openAPIV3Schema"
+    wrong = _schema(where, schema, is_stored)
+    return found + (wrong if wrong or is_stored else waivable(validate_structure(where, schema)))
 
 
 def _subresources(path: str, given: Any, is_stored: bool) -> ErrorList:

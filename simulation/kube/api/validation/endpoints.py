@@ -4,6 +4,14 @@ import re
 from ipaddress import ip_address, ip_network
 
 from simulation.kernel.records import Json
+from simulation.kube.api.validation.common import (
+    check_items,
+    check_nonempty,
+    check_optional,
+    repeats,
+    validate_domain,
+)
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.objects.field_errors import (
     IP_ADDRESS_MESSAGE,
     ErrorList,
@@ -40,6 +48,13 @@ def validate_endpoint_slice(content: Json) -> ErrorList:
         found += validate_enum(f"{where}.protocol", each.get("protocol") or "TCP", PROTOCOLS)
         if each.get("appProtocol"):
             found += validate_label_key(f"{where}.appProtocol", each["appProtocol"])
+        found += waivable(
+            [
+                required(f"{where}.{field}")
+                for field in ("protocol", "appProtocol")
+                if each.get(field) == ""
+            ]
+        )
     for number, each in enumerate(content.get("endpoints") or ()):
         found += _endpoint(f"endpoints[{number}]", each, str(sort))
     return found
@@ -60,13 +75,30 @@ def _endpoint(where: str, given: Json, sort: str) -> ErrorList:
         path, zone = f"{where}.hints.forZones[{place}].name", each.get("name") or ""
         found += [duplicate(path, zone)] if zone in zones else validate_label_value(path, zone)
         zones.add(zone)
-    return found
+    for field, check in (("nodeName", validate_dns_subdomain), ("hostname", validate_dns_label)):
+        found += waivable(check(f"{where}.{field}", "")) if given.get(field) == "" else []
+    return found + waivable(check_optional(where, given, "hints", _node_hints))
+
+
+def _node_hints(path: str, hints: Json) -> ErrorList:
+    names = [each.get("name", "") for each in hints.get("forNodes", ())]
+    errors = [duplicate(f"{path}.forNodes[{index}].name", name) for index, name in repeats(names)]
+    for index, name in enumerate(names):
+        errors += validate_dns_subdomain(f"{path}.forNodes[{index}].name", name)
+    return errors
+
+
+def _address_names(path: str, address: Json) -> ErrorList:
+    errors = check_nonempty(path, address, "hostname", validate_dns_label)
+    return errors + check_optional(path, address, "nodeName", validate_dns_subdomain)
 
 
 def _of_type(where: str, place: int, address: str, sort: str) -> ErrorList:
     path = f"{where}[{place}]"
     if sort not in ("IPv4", "IPv6"):
-        return validate_dns_subdomain(path, address) if sort == "FQDN" else []
+        name = address.removesuffix(".")
+        wrong = validate_dns_subdomain(path, name) or waivable(validate_domain(path, name))
+        return wrong if sort == "FQDN" else []
     # Addresses with leading zeros are taken as they always were.
     plain = LEADING_ZEROS.sub("", address)
     if not is_ip_address(plain):
@@ -84,6 +116,7 @@ def validate_endpoints(content: Json) -> ErrorList:
         if not subset.get("addresses") and not subset.get("notReadyAddresses"):
             found.append(required(where, "must specify `addresses` or `notReadyAddresses`"))
         for field in ("addresses", "notReadyAddresses"):
+            found += waivable(check_items(where, subset, field, _address_names))
             for place, each in enumerate(subset.get(field) or ()):
                 path, address = f"{where}.{field}[{place}].ip", str(each.get("ip") or "")
                 found += validate_non_special_ip(path, address)
@@ -103,6 +136,7 @@ def _endpoint_port(where: str, given: Json, is_named: bool) -> ErrorList:
     elif is_named:
         found.append(required(f"{where}.name"))
     found += validate_port_number(f"{where}.port", given.get("port") or 0)
+    found += waivable(check_optional(where, given, "appProtocol", validate_label_key))
     protocol = given.get("protocol") or "TCP"
     return found + validate_enum(f"{where}.protocol", protocol, ("SCTP", "TCP", "UDP"))
 

@@ -20,7 +20,7 @@ def validate_pod_with_ephemeral(content: Json) -> ErrorList:
     """Validate a Pod, including its ephemeral containers."""
     spec = content.get("spec") or {}
     own = [each.get("name") for each in _own(spec)]
-    volumes = {each.get("name") for each in spec.get("volumes") or ()}
+    volumes = {each.get("name"): each for each in spec.get("volumes") or ()}
     names, found = [*own], pods.validate_pod(content)
     for number, each in enumerate(spec.get("ephemeralContainers") or ()):
         path, name, target = f"{LIST}[{number}]", each.get("name"), each.get("targetContainerName")

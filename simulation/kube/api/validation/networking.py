@@ -5,10 +5,19 @@ from ipaddress import IPv4Network, IPv6Network, ip_network
 from typing import Any
 
 from simulation.kernel.records import Json
+from simulation.kube.api.validation.common import (
+    check_items,
+    check_nonempty,
+    check_optional,
+    repeats,
+    require,
+    validate_path_segment,
+    validate_prefixed_path,
+)
 from simulation.kube.api.validation.endpoints import validate_non_special_ip
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.limits import AFFINITY_SECONDS_MAX
 from simulation.kube.objects.field_errors import (
-    IP_ADDRESS_MESSAGE,
     ErrorList,
     GoStruct,
     duplicate,
@@ -20,6 +29,7 @@ from simulation.kube.objects.field_errors import (
     validate_dns_label,
     validate_dns_subdomain,
     validate_enum,
+    validate_ip_address,
     validate_label_key,
     validate_label_selector,
     validate_labels,
@@ -52,6 +62,9 @@ def validate_service(content: Json) -> ErrorList:
     headless = spec.get("clusterIP") == "None"
     found: ErrorList = []
     ports = spec.get("ports") or ()
+    if sort != "ExternalName" and (wrong := _cluster_ip(spec)):
+        # Addresses are allocated first, so their errors come alone.
+        return wrong
     unavailable = _node_ports(ports) if sort in NODE_PORT_SERVICE_TYPES else []
     if unavailable:
         # Ports of the nodes are allocated before anything else is looked at.
@@ -75,8 +88,6 @@ def validate_service(content: Json) -> ErrorList:
     if affinity == "ClientIP" and spec.get("sessionAffinityConfig"):
         client = {"timeoutSeconds": 1, **(spec["sessionAffinityConfig"].get("clientIP") or {})}
         found += validate_session_affinity(affinity, {"clientIP": client})
-    if spec.get("clusterIP") and not headless and not is_ip_address(spec["clusterIP"]):
-        found.append(invalid_value("spec.clusterIPs[0]", spec["clusterIP"], IP_ADDRESS_MESSAGE))
     for number, each in enumerate(spec.get("externalIPs") or ()):
         found += validate_non_special_ip(f"spec.externalIPs[{number}]", str(each))
     for number, each in enumerate(spec.get("ipFamilies") or ()):
@@ -91,7 +102,54 @@ def validate_service(content: Json) -> ErrorList:
         for number, each in enumerate(ports)
         if each.get("nodePort") and sort == "ClusterIP"
     ]
+    found += waivable(_families(spec, sort))
     return found + _balancer(spec, sort) + _traffic_policies(spec, sort)
+
+
+def _families(spec: Json, type: str) -> ErrorList:
+    if type != "ExternalName":
+        return [
+            duplicate(f"spec.ipFamilies[{index}]", each)
+            for index, each in repeats(spec.get("ipFamilies", ()))
+        ]
+    given = {**spec, "clusterIPs": spec.get("clusterIPs") or spec.get("clusterIP") == "None"}
+    fields = [field for field in ("clusterIPs", "ipFamilies", "ipFamilyPolicy") if given.get(field)]
+    return [
+        forbidden(f"spec.{field}", "may not be set for ExternalName services") for field in fields
+    ]
+
+
+def _cluster_ip(spec: Json) -> ErrorList:
+    if errors := waivable(_cluster_ips(spec)):
+        return errors
+    return _address_or_none("spec.clusterIPs[0]", spec.get("clusterIP") or "None")
+
+
+def _address_or_none(path: str, address: str) -> ErrorList:
+    return [] if address == "None" else validate_ip_address(path, address)
+
+
+def _cluster_ips(spec: Json) -> ErrorList:
+    addresses, errors = (
+        spec.get("clusterIPs"),
+        check_items("spec", spec, "clusterIPs", _address_or_none),
+    )
+    if not addresses:
+        return []
+    if not spec.get("clusterIP"):
+        text = "must be empty when `clusterIP` is not specified"
+    elif addresses[0] != spec["clusterIP"]:
+        text = "first value must match `clusterIP`"
+    elif any(repeats(":" in each for each in addresses)):
+        text = "may specify no more than one IP for each IP family"
+    else:
+        return errors
+    return [invalid_value("spec.clusterIPs", addresses, text), *errors]
+
+
+def validate_cidr(path: str, text: str) -> ErrorList:
+    """Validate an address range such as 10.0.0.0/24."""
+    return [invalid_value(path, text, CIDR_TEXT)] if _network(text) is None else []
 
 
 def _balancer(spec: Json, sort: str) -> ErrorList:
@@ -129,6 +187,8 @@ def _traffic_policies(spec: Json, sort: str) -> ErrorList:
             "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"
         )
         found.append(invalid_value("spec.healthCheckNodePort", spec["healthCheckNodePort"], text))
+    elif port := spec.get("healthCheckNodePort"):
+        found += waivable(validate_port_number("spec.healthCheckNodePort", port))
     if inner is not None:
         found += validate_enum("spec.internalTrafficPolicy", inner, ("Cluster", "Local"))
     if spec.get("trafficDistribution") is not None:
@@ -174,6 +234,7 @@ def _service_ports(ports: Any) -> ErrorList:
         # What is not said is the port itself, and wrong with it.
         target = each.get("targetPort") or each.get("port") or 0
         found += validate_port_number_or_name(f"{where}.targetPort", target)
+        found += waivable(check_optional(where, each, "appProtocol", validate_label_key))
     return found
 
 
@@ -248,9 +309,9 @@ def validate_ingress_class(content: Json) -> ErrorList:
     spec = content.get("spec") or {}
     name, given = spec.get("controller"), spec.get("parameters")
     found = [] if name else [required("spec.controller")]
-    if name and not all(name.partition("/")):
-        text = 'must be a domain-prefixed path (such as "acme.io/foo")'
-        found.append(invalid_value("spec.controller", name, text))
+    if name:
+        wrong = validate_prefixed_path("spec.controller", name)
+        found += waivable(wrong) if all(name.partition("/")) else wrong
     if given is not None:
         for field in ("kind", "name"):
             if not given.get(field):
@@ -258,12 +319,32 @@ def validate_ingress_class(content: Json) -> ErrorList:
         if given.get("scope") == "Namespace" and not given.get("namespace"):
             text = "`parameters.scope` is set to 'Namespace'"
             found.append(required("spec.parameters.namespace", text))
+        found += waivable(_reference("spec.parameters", given) + _scope("spec.parameters", given))
     return found
+
+
+def _reference(path: str, reference: Json) -> ErrorList:
+    errors = check_optional(path, reference, "apiGroup", validate_dns_subdomain)
+    for field in ("kind", "name"):
+        errors += check_nonempty(path, reference, field, validate_path_segment)
+    return errors
+
+
+def _scope(path: str, parameters: Json) -> ErrorList:
+    scope = parameters.get("scope", "Cluster")
+    if scope == "Cluster" and "namespace" in parameters:
+        return [forbidden(f"{path}.namespace", "`parameters.scope` is set to 'Cluster'")]
+    errors = validate_enum(f"{path}.scope", scope, ("Cluster", "Namespace"))
+    return errors or check_nonempty(path, parameters, "namespace", validate_dns_label)
 
 
 def validate_service_cidr(content: Json) -> ErrorList:
     """Return what is wrong with a ServiceCIDR (ValidateServiceCIDR)."""
-    found: ErrorList = []
+    ranges = content.get("spec", {}).get("cidrs", ())
+    found = [] if ranges else waivable([required("spec.cidrs", "at least one CIDR required")])
+    if any(repeats(":" in each for each in ranges)):
+        text = "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64"
+        found += waivable([invalid_value("spec.cidrs", ranges, text)])
     for number, text in enumerate((content.get("spec") or {}).get("cidrs") or ()):
         path, network = f"spec.cidrs[{number}]", _network(text)
         if network is None:
@@ -317,15 +398,27 @@ def _path(where: str, path: Json) -> ErrorList:
         for piece in ("//", "/./", "/../", "%2f", "%2F"):
             if piece in text:
                 found.append(invalid_value(f"{where}.path", text, f"must not contain '{piece}'"))
+        found += waivable(
+            [
+                invalid_value(f"{where}.path", text, f"cannot end with '{end}'")
+                for end in ("/..", "/.")
+                if text.endswith(end)
+            ]
+        )
     return found + _backend(f"{where}.backend", path.get("backend") or {})
 
 
 def _backend(path: str, backend: Json) -> ErrorList:
     named = backend.get("service")
     if named is None:
-        if backend.get("resource"):
-            return []
+        if (resource := backend.get("resource")) is not None:
+            where = f"{path}.resource"
+            found = _reference(where, resource) + require(where, resource, "kind", "name")
+            return waivable(found) if resource else found
         return [invalid_value(path, "", "resource or service backend is required")]
+    both = [invalid_value(path, "", "cannot set both resource and service backends")]
+    if "resource" in backend and waivable(both):
+        return both
     where, name = f"{path}.service.name", named.get("name")
     found = validate_dns_1035_label(where, name) if name else [required(where)]
     given = named.get("port") or {}
@@ -382,7 +475,7 @@ def _policy_port(where: str, given: Json) -> ErrorList:
         # Upstream shows the other port.
         text = "must be greater than or equal to `port`"
         return [*found, invalid_value(f"{where}.endPort", first, text)]
-    return found
+    return found + waivable(validate_port_number(f"{where}.endPort", last))
 
 
 def _peer(where: str, peer: Json) -> ErrorList:

@@ -1,11 +1,24 @@
 """PersistentVolume validation."""
 
+from simulation.formats import quantities
 from simulation.kernel.records import Json
 from simulation.kube.api.validation import pods, volumes
-from simulation.kube.api.validation.storage import ACCESS_MODES, VOLUME_MODES
+from simulation.kube.api.validation.common import (
+    check_optional,
+    check_required,
+    validate_no_backsteps,
+)
+from simulation.kube.api.validation.csi import validate_persistent_csi
+from simulation.kube.api.validation.storage import (
+    ACCESS_MODES,
+    VOLUME_MODES,
+    validate_exclusive_mode,
+)
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.objects.field_errors import (
     ErrorList,
     forbidden,
+    invalid_value,
     required,
     validate_dns_subdomain,
     validate_enum,
@@ -30,10 +43,11 @@ def validate_persistent_volume(content: Json) -> ErrorList:
     sources = [name for name in spec if name not in COMMON_FIELDS]
     if not sources:
         found.append(required("spec", "must specify a volume type"))
-    for name in sources[:1]:
-        found += volumes.validate_volume_source("spec", name, spec[name])
-    for name in sources[1:]:
-        found.append(forbidden(f"spec.{name}", "may not specify more than 1 volume type"))
+    found += volumes.validate_volume_sources(
+        "spec", spec, {"csi": validate_persistent_csi, "local": _local}
+    )
+    if sources == ["local"] and "nodeAffinity" not in spec:
+        found += waivable([required("spec.nodeAffinity", "Local volume requires node affinity")])
     policy = spec.get("persistentVolumeReclaimPolicy")
     if policy:
         path = "spec.persistentVolumeReclaimPolicy"
@@ -42,7 +56,34 @@ def validate_persistent_volume(content: Json) -> ErrorList:
         found += validate_dns_subdomain("spec.storageClassName", spec["storageClassName"])
     if spec.get("volumeMode") is not None:
         found += validate_enum("spec.volumeMode", spec["volumeMode"], VOLUME_MODES)
-    return found
+    return found + waivable(_options(spec))
+
+
+def _local(path: str, source: Json) -> ErrorList:
+    return waivable(check_required(path, source, "path", validate_no_backsteps))
+
+
+def _options(spec: Json) -> ErrorList:
+    errors = validate_exclusive_mode("spec", spec)
+    for name, amount in spec.get("capacity", {}).items():
+        if quantities.parse_quantity(amount) <= 0:
+            errors.append(
+                invalid_value(
+                    f"spec.capacity[{name}]",
+                    quantities.canonicalize(amount),
+                    "must be greater than zero",
+                )
+            )
+    is_root = set(spec.get("hostPath", {}).get("path", "")) == {"/"}
+    if is_root and spec.get("persistentVolumeReclaimPolicy") == "Recycle":
+        text = "may not be 'recycle' for a hostPath mount of '/'"
+        errors.append(forbidden("spec.persistentVolumeReclaimPolicy", text))
+    errors += check_optional("spec", spec, "volumeAttributesClassName", validate_dns_subdomain)
+    if "volumeAttributesClassName" in spec and "csi" not in spec:
+        errors.append(
+            required("spec.csi", "has to be specified when using volumeAttributesClassName")
+        )
+    return errors
 
 
 def _nodes(path: str, affinity: Json | None) -> ErrorList:

@@ -11,7 +11,18 @@ from typing import Any
 from simulation.kernel.records import Json
 from simulation.kube.api.defaults import pod_level_resources
 from simulation.kube.api.validation import containers, dns_config, security_context
+from simulation.kube.api.validation.common import (
+    check_items,
+    check_optional,
+    check_required,
+    items,
+    one_of,
+    require,
+)
+from simulation.kube.api.validation.pod_platform import validate_platform
+from simulation.kube.api.validation.resource_claims import validate_resource_claims
 from simulation.kube.api.validation.volumes import validate_volumes
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.limits import AFFINITY_TERMS_MAX, INT32_MAX
 from simulation.kube.objects.field_errors import (
     ErrorList,
@@ -47,6 +58,9 @@ def validate_pod(content: Json) -> ErrorList:
         if image != image.strip():
             text = "must not have leading or trailing whitespace"
             found.append(invalid_value(f"spec.containers[{number}].image", image, text))
+    if spec.get("nodeName") and spec.get("schedulingGates"):
+        text = "cannot be set until all schedulingGates have been cleared"
+        found += waivable([forbidden("spec.nodeName", text)])
     return _cost("metadata.annotations", content.get("metadata") or {}) + found
 
 
@@ -76,6 +90,8 @@ def validate_pod_template(path: str, given: Json) -> ErrorList:
     found += _cost(f"{path}.annotations", meta)
     found += pod_spec(f"{path}.spec", given.get("spec") or {})
     if (given.get("spec") or {}).get("ephemeralContainers"):
+        for where, each in items(f"{path}.spec", given["spec"], "ephemeralContainers"):
+            found += require(where, each, "name", "image")
         text = "ephemeral containers not allowed in pod template"
         found.append(forbidden(f"{path}.spec.ephemeralContainers", text))
     return found
@@ -101,7 +117,21 @@ def pod_spec(path: str, spec: Json) -> ErrorList:
         found += validate_label_key(where, gate.get("conditionType") or "")
     found += _gates(f"{path}.schedulingGates", spec.get("schedulingGates") or ())
     found += _spreads(f"{path}.topologySpreadConstraints", spec.get("topologySpreadConstraints"))
-    return found + _names(path, spec)
+    found += waivable(validate_resource_claims(path, spec) + validate_platform(path, spec))
+    return found + _names(path, spec) + waivable(_optional_fields(path, spec))
+
+
+def _optional_fields(path: str, spec: Json) -> ErrorList:
+    errors = containers.validate_resources(f"{path}.overhead", {"limits": spec.get("overhead")})
+    if "preemptionPolicy" in spec:
+        errors += check_required(
+            path, spec, "preemptionPolicy", one_of("PreemptLowerPriority", "Never")
+        )
+    if spec.get("runtimeClassName") == "":
+        errors += validate_dns_subdomain(f"{path}.runtimeClassName", "")
+    if spec.get("serviceAccount") and not spec.get("serviceAccountName"):
+        errors += validate_dns_subdomain(f"{path}.serviceAccountName", spec["serviceAccount"])
+    return errors
 
 
 def _names(path: str, spec: Json) -> ErrorList:
@@ -122,7 +152,9 @@ def _names(path: str, spec: Json) -> ErrorList:
     for name in ("priorityClassName", "runtimeClassName"):
         if spec.get(name):
             found += validate_dns_subdomain(f"{path}.{name}", spec[name])
-    if spec.get("os") is not None:
+    if spec.get("os") is not None and not spec["os"].get("name"):
+        found.append(required(f"{path}.os.name"))
+    elif spec.get("os") is not None:
         found += validate_enum(f"{path}.os", spec["os"].get("name") or "", ("linux", "windows"))
     return found
 
@@ -144,13 +176,13 @@ def _alias(path: str, alias: Json) -> ErrorList:
 
 def _gates(path: str, gates: Any) -> ErrorList:
     found: ErrorList = []
-    names: list[str] = []
+    names: set[str] = set()
     for number, gate in enumerate(gates):
         name = gate.get("name") or ""
         found += validate_label_key(f"{path}[{number}]", name)
         if name in names:
             found.append(duplicate(f"{path}[{number}]", name))
-        names.append(name)
+        names.add(name)
     return found
 
 
@@ -160,8 +192,9 @@ def _gates(path: str, gates: Any) -> ErrorList:
 def _spreads(path: str, given: Any) -> ErrorList:
     found = _each(path, given, _spread)
     taken = [(each.get("topologyKey"), each.get("whenUnsatisfiable")) for each in given or ()]
+    last = {pair: number for number, pair in enumerate(taken)}
     for number, (key, manner) in enumerate(taken):
-        if (key, manner) in taken[number + 1 :]:
+        if number < last[key, manner]:
             where = f"{path}[{number}].{{topologyKey, whenUnsatisfiable}}"
             found.append(duplicate(where, f"{{{key}, {manner}}}"))
     return found
@@ -185,6 +218,7 @@ def _spread(path: str, each: Json) -> ErrorList:
     for name in ("nodeAffinityPolicy", "nodeTaintsPolicy"):
         if each.get(name) is not None:
             found += validate_enum(f"{path}.{name}", each[name], ("Honor", "Ignore"))
+    found += waivable(_label_keys(path, each, "matchLabelKeys"))
     return found + validate_label_selector(f"{path}.labelSelector", each.get("labelSelector") or {})
 
 
@@ -202,7 +236,7 @@ def _affinity(path: str, affinity: Json) -> ErrorList:
     for number, each in enumerate(node.get(SOFT) or ()):
         where = f"{path}.nodeAffinity.{SOFT}[{number}]"
         found += _weight(where, each) + _node_term(
-            f"{where}.preference", each.get("preference") or {}
+            f"{where}.preference", each.get("preference") or {}, is_required=False
         )
     for kind in ("podAffinity", "podAntiAffinity"):
         given = affinity.get(kind) or {}
@@ -244,7 +278,7 @@ def _weight(path: str, each: Json) -> ErrorList:
     return [] if right else [invalid_value(f"{path}.weight", weight, "must be in the range 1-100")]
 
 
-def _node_term(path: str, term: Json) -> ErrorList:
+def _node_term(path: str, term: Json, is_required: bool = True) -> ErrorList:
     found: ErrorList = []
     for number, each in enumerate(term.get("matchExpressions") or ()):
         where = f"{path}.matchExpressions[{number}]"
@@ -263,21 +297,54 @@ def _node_term(path: str, term: Json) -> ErrorList:
                 invalid_value(f"{where}.operator", operator, "not a valid selector operator")
             )
         found += validate_label_key(f"{where}.key", str(each.get("key") or ""))
-        for place, value in enumerate(values if operator in ("In", "NotIn") else ()):
-            found += validate_label_value(f"{where}.values[{place}]", str(value or ""))
+        wrong = check_items(where, each, "values", validate_label_value) if is_required else []
+        found += wrong if operator in ("In", "NotIn") else waivable(wrong)
     for number, each in enumerate(term.get("matchFields") or ()):
         if each.get("key") != "metadata.name":
             where = f"{path}.matchFields[{number}].key"
             found.append(
                 invalid_value(where, each.get("key") or "", "not a valid field selector key")
             )
-    return found
+    return found + waivable(check_items(path, term, "matchFields", _field_requirement))
+
+
+def _field_requirement(path: str, requirement: Json) -> ErrorList:
+    errors: ErrorList = []
+    operator = requirement.get("operator", "")
+    if operator not in ("In", "NotIn"):
+        errors.append(invalid_value(f"{path}.operator", operator, "not a valid selector operator"))
+    elif len(requirement.get("values", ())) != 1:
+        text = "must be only one value when `operator` is 'In' or 'NotIn' for node field selector"
+        errors.append(required(f"{path}.values", text))
+    if requirement.get("key") == "metadata.name":
+        errors += check_items(path, requirement, "values", validate_dns_subdomain)
+    return errors
+
+
+def _label_keys(path: str, term: Json, field: str) -> ErrorList:
+    if term.get(field) and "labelSelector" not in term:
+        return [forbidden(f"{path}.{field}", "must not be specified when labelSelector is not set")]
+    return check_items(path, term, field, validate_label_key)
+
+
+def _affinity_label_keys(path: str, term: Json) -> ErrorList:
+    errors = _label_keys(path, term, "matchLabelKeys") + _label_keys(
+        path, term, "mismatchLabelKeys"
+    )
+    mismatched = set(term.get("mismatchLabelKeys", ()))
+    return errors + [
+        invalid_value(where, key, "exists in both matchLabelKeys and mismatchLabelKeys")
+        for where, key in items(path, term, "matchLabelKeys")
+        if key in mismatched
+    ]
 
 
 def _pod_term(path: str, term: Json) -> ErrorList:
     found = validate_label_selector(f"{path}.labelSelector", term.get("labelSelector") or {})
+    found += waivable(check_optional(path, term, "namespaceSelector", validate_label_selector))
     for name in term.get("namespaces") or ():
         found += validate_dns_label(f"{path}.namespace", name)
+    found += waivable(_affinity_label_keys(path, term))
     key = term.get("topologyKey") or ""
     if not key:
         found.append(required(f"{path}.topologyKey", "can not be empty"))

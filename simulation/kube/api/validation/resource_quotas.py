@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable
 
 from simulation.formats import quantities
 from simulation.kernel.records import Json
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.objects.field_errors import (
     NON_NEGATIVE_MESSAGE,
     RESOURCE_NAME_MESSAGE,
@@ -14,6 +15,7 @@ from simulation.kube.objects.field_errors import (
     GoStruct,
     invalid_value,
     required,
+    validate_label_key,
 )
 
 OBJECTS = frozenset(
@@ -69,16 +71,19 @@ def validate_resource_quota(content: Json) -> ErrorList:
 
 
 def _amount(name: str, value: str) -> ErrorList:
-    found: ErrorList = []
     path, amount = f"spec.hard[{name}]", quantities.parse_quantity(value)
+    found = waivable(validate_label_key(path, name))
     if "/" not in name and name not in NAMES and "hugepages-" not in name:
-        if name != "storage":
+        if name != "storage" and not found:
             found.append(invalid_value(path, name, RESOURCE_NAME_MESSAGE))
         found.append(invalid_value(path, name, "must be a standard resource for quota"))
     if amount < 0:
         found.append(invalid_value(path, quantities.canonicalize(value), NON_NEGATIVE_MESSAGE))
-    if (name in OBJECTS or name.startswith("count/")) and amount % 1:
-        found.append(invalid_value(path, quantities.canonicalize(value), "must be an integer"))
+    is_extended = "/" in name and "kubernetes.io/" not in name and not name.startswith("requests.")
+    is_count = name in OBJECTS or name.startswith("count/")
+    if (is_count or is_extended) and amount != amount.to_integral_value():
+        wrong = [invalid_value(path, quantities.canonicalize(value), "must be an integer")]
+        found += wrong if is_count else waivable(wrong)
     return found
 
 

@@ -4,6 +4,8 @@ import re
 from typing import Any
 
 from simulation.kernel.records import Json
+from simulation.kube.api.validation.common import check_optional, one_of, validate_descending_path
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.limits import INT32_MAX, SYSCTL_NAME_MAX
 from simulation.kube.objects.field_errors import (
     ErrorList,
@@ -11,6 +13,7 @@ from simulation.kube.objects.field_errors import (
     duplicate,
     invalid_value,
     required,
+    validate_dns_subdomain,
     validate_enum,
 )
 
@@ -41,7 +44,10 @@ def validate_pod_context(path: str, given: Json, spec: Json) -> ErrorList:
     if given.get("supplementalGroupsPolicy") is not None:
         where = f"{path}.supplementalGroupsPolicy"
         found += validate_enum(where, given["supplementalGroupsPolicy"], ("Merge", "Strict"))
-    return found
+    found += waivable(
+        check_optional(path, given, "seLinuxChangePolicy", one_of("MountOption", "Recursive"))
+    )
+    return found + waivable(_shared_options(path, given))
 
 
 def validate_container_context(path: str, given: Json) -> ErrorList:
@@ -50,6 +56,7 @@ def validate_container_context(path: str, given: Json) -> ErrorList:
     if given.get("procMount") is not None:
         found += validate_enum(f"{path}.procMount", given["procMount"], ("Default", "Unmasked"))
     found += _seccomp(f"{path}.seccompProfile", given.get("seccompProfile"))
+    found += waivable(_shared_options(path, given))
     if given.get("allowPrivilegeEscalation") is not False:
         return found
     added = (given.get("capabilities") or {}).get("add") or ()
@@ -84,7 +91,7 @@ def _id(path: str, number: int | None) -> ErrorList:
 
 def _sysctls(path: str, given: Any) -> ErrorList:
     found: ErrorList = []
-    names: list[str] = []
+    names: set[str] = set()
     for number, each in enumerate(given):
         where, name = f"{path}[{number}].name", each.get("name")
         if not name:
@@ -94,7 +101,7 @@ def _sysctls(path: str, given: Any) -> ErrorList:
             found.append(invalid_value(where, name, text))
         elif name in names:
             found.append(duplicate(where, name))
-        names.append(name)
+        names.add(name)
     return found
 
 
@@ -102,12 +109,41 @@ def _seccomp(path: str, given: Json | None) -> ErrorList:
     if given is None:
         return []
     sort, profile = given.get("type"), given.get("localhostProfile")
-    if not sort:
-        return [required(f"{path}.type", "type is required when seccompProfile is set")]
+    found = [required(f"{path}.type", "type is required when seccompProfile is set")]
+    if sort:
+        found = validate_enum(f"{path}.type", sort, SECCOMP)
     where = f"{path}.localhostProfile"
-    if sort == "Localhost" and not profile:
+    if sort == "Localhost" and profile is None:
         return [required(where, "must be set when seccomp type is Localhost")]
     if sort != "Localhost" and profile is not None:
-        shown = GoStruct(Type=sort, LocalhostProfile=profile)
-        return [invalid_value(where, shown, "can only be set when seccomp type is Localhost")]
-    return validate_enum(f"{path}.type", sort, SECCOMP)
+        shown = GoStruct(Type=sort or "", LocalhostProfile=profile)
+        return [
+            *found,
+            invalid_value(where, shown, "can only be set when seccomp type is Localhost"),
+        ]
+    return found + waivable(validate_descending_path(where, profile or ""))
+
+
+def _shared_options(path: str, context: Json) -> ErrorList:
+    errors = check_optional(path, context, "windowsOptions", _windows_options)
+    return errors + check_optional(path, context, "appArmorProfile", _app_armor)
+
+
+def _windows_options(path: str, options: Json) -> ErrorList:
+    return check_optional(path, options, "gmsaCredentialSpecName", validate_dns_subdomain) + [
+        invalid_value(f"{path}.{field}", "", f"{field} cannot be an empty string")
+        for field in ("gmsaCredentialSpec", "runAsUserName")
+        if options.get(field) == ""
+    ]
+
+
+def _app_armor(path: str, profile: Json) -> ErrorList:
+    type, name = profile.get("type"), profile.get("localhostProfile")
+    if not type:
+        return [required(f"{path}.type", "type is required when appArmorProfile is set")]
+    where = f"{path}.localhostProfile"
+    if type == "Localhost" and not name:
+        return [required(where, "must be set when AppArmor type is Localhost")]
+    if type in ("RuntimeDefault", "Unconfined") and name is not None:
+        return [invalid_value(where, name, "can only be set when AppArmor type is Localhost")]
+    return validate_enum(f"{path}.type", type, SECCOMP)

@@ -26,6 +26,11 @@ def prepare_service_update(old: Json, new: Json) -> Json:
 def _keep_allocated(before: Json, after: Json) -> None:
     if _has_address(before) and _has_address(after) and not after.get("clusterIP"):
         after["clusterIP"] = before.get("clusterIP")
+    if after.get("clusterIP") != before.get("clusterIP") and after.get("clusterIPs") == before.get(
+        "clusterIPs"
+    ):
+        # A client that only changes clusterIP means to change both fields.
+        after.pop("clusterIPs", None)
     if not (_has_node_ports(before) and _has_node_ports(after)):
         return
     held = {_port_key(each): each.get("nodePort") for each in before.get("ports") or ()}

@@ -2,8 +2,13 @@
 
 from simulation.formats import quantities
 from simulation.kernel.records import Json
+from simulation.kube.api.validation.common import check_nonempty, items, repeats, require
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.objects.field_errors import (
     ErrorList,
+    duplicate,
+    forbidden,
+    format_value,
     invalid_value,
     required,
     validate_dns_subdomain,
@@ -14,11 +19,24 @@ from simulation.kube.objects.field_errors import (
 
 ACCESS_MODES = ("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod")
 VOLUME_MODES = ("Block", "Filesystem")
+DATA_SOURCES = ("dataSource", "dataSourceRef")
+CLONED_KINDS = (("", "PersistentVolumeClaim"), ("snapshot.storage.k8s.io", "VolumeSnapshot"))
 
 
 def validate_claim(content: Json) -> ErrorList:
     """Return what is wrong with a PersistentVolumeClaim."""
-    return validate_claim_spec("spec", content.get("spec") or {})
+    spec = dict(content.get("spec") or {})
+    # The API server ignores data sources that it can't use, and then copies either field to the other.
+    if spec.get("dataSourceRef", {}).get("namespace"):
+        del spec["dataSourceRef"]
+    source = spec.get("dataSource", {})
+    if "dataSourceRef" in spec:
+        spec.setdefault("dataSource", spec["dataSourceRef"])
+    elif (source.get("apiGroup", ""), source.get("kind")) in CLONED_KINDS:
+        spec["dataSourceRef"] = source
+    else:
+        spec.pop("dataSource", None)
+    return validate_claim_spec("spec", spec)
 
 
 def validate_claim_spec(path: str, spec: Json) -> ErrorList:
@@ -43,7 +61,42 @@ def validate_claim_spec(path: str, spec: Json) -> ErrorList:
         found += validate_enum(f"{path}.volumeMode", spec["volumeMode"], VOLUME_MODES)
     if spec.get("selector") is not None:
         found += validate_label_selector(f"{path}.selector", spec["selector"])
-    return found
+    found += waivable(validate_exclusive_mode(path, spec) + _data_sources(path, spec))
+    return found + waivable(
+        check_nonempty(path, spec, "volumeAttributesClassName", validate_dns_subdomain)
+    )
+
+
+def validate_exclusive_mode(path: str, spec: Json) -> ErrorList:
+    """Return an error if a volume or a claim combines ReadWriteOncePod with another access mode."""
+    modes = set(spec.get("accessModes", ())).intersection(ACCESS_MODES)
+    if "ReadWriteOncePod" not in modes or len(modes) == 1:
+        return []
+    return [
+        forbidden(f"{path}.accessModes", "may not use ReadWriteOncePod with other access modes")
+    ]
+
+
+def _data_sources(path: str, spec: Json) -> ErrorList:
+    errors: ErrorList = []
+    sources = {f"{path}.{field}": spec[field] for field in DATA_SOURCES if field in spec}
+    for where, source in sources.items():
+        errors += require(where, source, "name", "kind")
+        errors += check_nonempty(where, source, "apiGroup", validate_dns_subdomain)
+        if not source.get("apiGroup") and source.get("kind") != "PersistentVolumeClaim":
+            text = "must be 'PersistentVolumeClaim' when referencing the default apiGroup"
+            errors.append(invalid_value(where, source.get("kind", ""), text))
+    if (
+        len(
+            {
+                (each.get("apiGroup"), each.get("kind"), each.get("name"))
+                for each in sources.values()
+            }
+        )
+        > 1
+    ):
+        errors.append(invalid_value(path, f"{path}.dataSource", "must match dataSourceRef"))
+    return errors
 
 
 def validate_storage_class(content: Json) -> ErrorList:
@@ -55,4 +108,26 @@ def validate_storage_class(content: Json) -> ErrorList:
     if content.get("volumeBindingMode") is not None:
         allowed = ("Immediate", "WaitForFirstConsumer")
         found += validate_enum("volumeBindingMode", content["volumeBindingMode"], allowed)
-    return found
+    return found + waivable(_topologies(content))
+
+
+def _topologies(content: Json) -> ErrorList:
+    errors: ErrorList = []
+    for path, term in items("", content, "allowedTopologies"):
+        for where, each in items(path, term, "matchLabelExpressions"):
+            errors += require(where, each, "values") + validate_label_key(
+                f"{where}.key", each.get("key", "")
+            )
+            errors += [
+                duplicate(f"{where}.values[{index}]", value)
+                for index, value in repeats(each.get("values", ()))
+            ]
+        for index, key in repeats(
+            each.get("key") for each in term.get("matchLabelExpressions", ())
+        ):
+            errors.append(duplicate(f"{path}.matchLabelExpressions[{index}].key", key))
+    # An empty term counts as a duplicate, even the first one.
+    terms = [each.get("matchLabelExpressions", []) for each in content.get("allowedTopologies", ())]
+    for index, _ in repeats(map(format_value, [[], *terms])):
+        errors.append(duplicate(f"allowedTopologies[{index - 1}].matchLabelExpressions", ""))
+    return errors

@@ -9,7 +9,9 @@ from typing import Any
 
 from simulation.formats import quantities
 from simulation.kernel.records import Json
+from simulation.kube.api.schema.known_fields import struct_fields
 from simulation.kube.api.validation import service_updates
+from simulation.kube.api.validation.go_values import as_go_value, format_diff
 from simulation.kube.objects.field_errors import ErrorList, GoStruct, forbidden, invalid_value
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.rules.volumes import COMMON_FIELDS
@@ -131,7 +133,12 @@ def _job(old: Json, new: Json) -> ErrorList:
         "parallelism"
     )
     names = [name for name in JOB_FIXED if not (name == "completions" and elastic)]
-    return _fixed("spec", before, after, *names)
+    types = struct_fields()["JobSpec"]
+    return [
+        invalid_value(f"spec.{name}", as_go_value(types[name], after.get(name)), IMMUTABLE)
+        for name in names
+        if before.get(name) != after.get(name)
+    ]
 
 
 def _service(old: Json, new: Json) -> ErrorList:
@@ -158,7 +165,8 @@ def _pod(old: Json, new: Json) -> ErrorList:
         text = "existing toleration can not be modified except its tolerationSeconds"
         found.append(forbidden("spec.tolerations", text))
     if _pod_fixed(before) != _pod_fixed(after):
-        found.append(forbidden("spec", POD_TEXT))
+        diff = format_diff("PodSpec", _pod_fixed(before), _pod_fixed(after))
+        found.append(forbidden("spec", f"{POD_TEXT}\n{diff}"))
     return found
 
 
@@ -203,7 +211,10 @@ def _claim(old: Json, new: Json) -> ErrorList:
     is_bound = (old.get("status") or {}).get("phase") == "Bound"
     free += ["resources", "volumeAttributesClassName"] if is_bound else []
     if _without(before, *free) != _without(after, *free):
-        return [forbidden("spec", CLAIM_TEXT)]
+        diff = format_diff(
+            "PersistentVolumeClaimSpec", _without(before, *free), _without(after, *free)
+        )
+        return [forbidden("spec", f"{CLAIM_TEXT}\n{diff}")]
     has, wants = (_storage_of(each) for each in (before, after))
     if wants >= has:
         return []
@@ -221,7 +232,8 @@ def _volume(old: Json, new: Json) -> ErrorList:
     found: ErrorList = []
     if _source(before) != _source(after):
         path = "spec.persistentvolumesource"
-        found.append(forbidden(path, f"{path} is immutable after creation"))
+        diff = format_diff("PersistentVolumeSpec", _source(before), _source(after))
+        found.append(forbidden(path, f"{path} is immutable after creation\n{diff}"))
     return found + _fixed("", before, after, "volumeMode")
 
 

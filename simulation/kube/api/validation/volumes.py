@@ -9,7 +9,10 @@ from typing import Any
 from simulation.formats import quantities
 from simulation.kernel.records import Json
 from simulation.kube.api.validation import downward_api
+from simulation.kube.api.validation.common import Check, check_optional, require
+from simulation.kube.api.validation.csi import validate_driver_name, validate_token_lifetime
 from simulation.kube.api.validation.storage import validate_claim_spec
+from simulation.kube.api.validation.waivers import waivable
 from simulation.kube.objects.field_errors import (
     ErrorList,
     duplicate,
@@ -19,6 +22,8 @@ from simulation.kube.objects.field_errors import (
     validate_dns_label,
     validate_dns_subdomain,
     validate_enum,
+    validate_label_key,
+    validate_labels,
 )
 
 MODE_TEXT = "must be a number between 0 and 0777 (octal), both inclusive"
@@ -26,39 +31,71 @@ HOST_PATHS = (
     *("", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate"),
     "Socket",
 )
-TOKEN_SECONDS_MIN = 600
+SOURCE_ORDER = (
+    *("emptyDir", "hostPath", "gitRepo", "gcePersistentDisk", "awsElasticBlockStore", "secret"),
+    *("nfs", "iscsi", "glusterfs", "flocker", "persistentVolumeClaim", "rbd", "cinder", "cephfs"),
+    *("quobyte", "downwardAPI", "fc", "flexVolume", "configMap", "azureFile", "vsphereVolume"),
+    *("photonPersistentDisk", "portworxVolume", "azureDisk", "storageos", "projected", "scaleIO"),
+    *("local", "csi", "ephemeral", "image"),
+)
+"""If a volume has several sources, the first of these counts and the others are errors."""
+NAMES_IN_ERRORS = {"cephfs": "cephFS", "downwardAPI": "downwarAPI"}
+"""How the API server spells a surplus source."""
+REQUIRED_FIELDS = {
+    "awsElasticBlockStore": ("volumeID",),
+    "azureDisk": ("diskName", "diskURI"),
+    "azureFile": ("secretName", "shareName"),
+    "cephfs": ("monitors",),
+    "cinder": ("volumeID",),
+    "flexVolume": ("driver",),
+    "gcePersistentDisk": ("pdName",),
+    "gitRepo": ("repository",),
+    "glusterfs": ("endpoints", "path"),
+    "iscsi": ("targetPortal", "iqn"),
+    "photonPersistentDisk": ("pdID",),
+    "portworxVolume": ("volumeID",),
+    "quobyte": ("registry", "volume"),
+    "rbd": ("monitors", "image"),
+    "scaleIO": ("gateway", "system", "volumeName"),
+    "storageos": ("volumeName",),
+    "vsphereVolume": ("volumePath",),
+}
+"""All that is checked of the sources that a lab doesn't act on."""
 
 
-def validate_volumes(path: str, given: Any) -> tuple[set[str], ErrorList]:
-    """Return the names of the volumes that containers can mount, and any errors."""
-    names: set[str] = set()
+def validate_volumes(path: str, given: Any) -> tuple[dict[str, Json], ErrorList]:
+    """Return the volumes that containers can mount, by name, and any errors."""
+    names: dict[str, Json] = {}
     found: ErrorList = []
     for number, each in enumerate(given):
         where, name = f"{path}[{number}]", each.get("name")
-        wrong = _source(where, each)
+        wrong = validate_volume_sources(where, each)
         wrong += validate_dns_label(f"{where}.name", name) if name else [required(f"{where}.name")]
         if name in names:
             wrong.append(duplicate(f"{where}.name", name))
         if not wrong:
-            names.add(str(name))
+            names[str(name)] = each
         found += wrong
     return names, found
 
 
-def validate_volume_source(path: str, name: str, given: Json) -> ErrorList:
-    """Return what is wrong with one source of a volume, such as `hostPath`."""
-    return _SOURCES[name](f"{path}.{name}", given) if name in _SOURCES else []
-
-
-def _source(where: str, volume: Json) -> ErrorList:
-    known = [*_SOURCES, *(name for name in volume if name not in _SOURCES)]
-    given = [name for name in known if name != "name" and volume.get(name) is not None]
+def validate_volume_sources(
+    path: str, volume: Json, overrides: dict[str, Check] | None = None
+) -> ErrorList:
+    """Validate a volume's source, such as `hostPath`. `overrides` replaces the checks of some sources."""
+    given = [name for name in SOURCE_ORDER if name in volume]
     if not given:
         return []
-    check = _SOURCES.get(given[0])
-    found = check(f"{where}.{given[0]}", volume[given[0]]) if check else []
+    first = given[0]
+    where = f"{path}.{'persistentDisk' if first == 'gcePersistentDisk' else first}"
+    if check := (overrides or {}).get(first) or _SOURCES.get(first):
+        found = check(where, volume[first])
+    else:
+        found = waivable(require(where, volume[first], *REQUIRED_FIELDS.get(first, ())))
     text = "may not specify more than 1 volume type"
-    return found + [forbidden(f"{where}.{name}", text) for name in given[1:]]
+    return found + [
+        forbidden(f"{path}.{NAMES_IN_ERRORS.get(name, name)}", text) for name in given[1:]
+    ]
 
 
 def _empty_dir(path: str, given: Json) -> ErrorList:
@@ -136,6 +173,9 @@ def _downward(path: str, given: Json) -> ErrorList:
             found += downward_api.validate_field_ref(
                 where, each["fieldRef"], downward_api.VOLUME_FIELD_PATHS
             )
+            if "resourceFieldRef" in each:
+                text = "fieldRef and resourceFieldRef can not be specified simultaneously"
+                found += waivable([invalid_value(path, "resource", text)])
         elif each.get("resourceFieldRef") is not None:
             where = f"{path}.resourceFieldRef"
             found += downward_api.validate_resource_field_ref(
@@ -149,46 +189,56 @@ def _downward(path: str, given: Json) -> ErrorList:
 
 def _projected(path: str, given: Json) -> ErrorList:
     found = _mode(f"{path}.defaultMode", given.get("defaultMode"))
-    places: list[str] = []
+    places: set[str] = set()
     for number, source in enumerate(given.get("sources") or ()):
         where = f"{path}.sources[{number}]"
         names = [name for name in _PROJECTED if source.get(name) is not None]
-        for name in names[:1]:
+        for name in names:
             found += _PROJECTED[name](f"{where}.{name}", source[name])
         text = "may not specify more than 1 volume type per source"
         found += [forbidden(where, text) for _ in names[1:]]
-        given_source = source.get(names[0]) or {} if names else {}
-        for each in given_source.get("items") or ():
+        files = [(source[name], each) for name in names for each in source[name].get("items", ())]
+        for given_source, each in files:
             if each.get("path") in places:
-                shown = given_source.get("name") or each["path"]
+                shown = given_source.get("name") or each.get("path", "")
                 found.append(invalid_value(path, shown, "conflicting duplicate paths"))
-            places.append(str(each.get("path")))
+            places.add(str(each.get("path")))
     return found
 
 
 def _token(path: str, given: Json) -> ErrorList:
-    found: ErrorList = []
-    seconds = given.get("expirationSeconds")
-    if seconds is not None and seconds < TOKEN_SECONDS_MIN:
-        text = "may not specify a duration less than 10 minutes"
-        found.append(invalid_value(f"{path}.expirationSeconds", seconds, text))
-    if not given.get("path"):
-        # Upstream names the volume's path, not the source's.
-        found.append(required(f"{path.partition('.sources[')[0]}.path"))
-    return found
+    found = check_optional(path, given, "expirationSeconds", validate_token_lifetime)
+    # Upstream names the volume's path, not the source's.
+    wrong = _place(f"{path.partition('.sources[')[0]}.path", given.get("path", ""))
+    return found + (waivable(wrong) if given.get("path") else wrong)
 
 
 def _ephemeral(path: str, given: Json) -> ErrorList:
     template = given.get("volumeClaimTemplate")
     if template is None:
         return [required(f"{path}.volumeClaimTemplate")]
-    return validate_claim_spec(f"{path}.volumeClaimTemplate.spec", template.get("spec") or {})
+    path = f"{path}.volumeClaimTemplate"
+    found = waivable(check_optional(path, template, "metadata", _claim_metadata))
+    return found + validate_claim_spec(f"{path}.spec", template.get("spec") or {})
+
+
+def _claim_metadata(path: str, meta: Json) -> ErrorList:
+    errors = check_optional(path, meta, "labels", validate_labels)
+    for key in meta.get("annotations", ()):
+        errors += validate_label_key(f"{path}.annotations", key.lower())
+    others = [field for field in meta if meta[field] and field not in ("annotations", "labels")]
+    return errors + [forbidden(f"{path}.{field}", "cannot be set") for field in others]
 
 
 def _csi(path: str, given: Json) -> ErrorList:
-    driver = given.get("driver") or ""
-    found = [] if driver else [required(f"{path}.driver")]
-    return found + validate_dns_subdomain(f"{path}.driver", driver.lower())
+    found = validate_driver_name(f"{path}.driver", given.get("driver", ""))
+    if (secret := given.get("nodePublishSecretRef")) is not None:
+        # For an invalid name, upstream leaves nodePublishSecretRef out of the path.
+        found += waivable(
+            require(f"{path}.nodePublishSecretRef", secret, "name")
+            or validate_dns_subdomain(f"{path}.name", secret["name"])
+        )
+    return found
 
 
 _SOURCES: dict[str, Callable[[str, Json], ErrorList]] = {

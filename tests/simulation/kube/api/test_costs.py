@@ -193,14 +193,16 @@ def lab_with_field(schema: dict[str, Any]) -> Lab:
 
 
 def test_kubectl_prints_one_error_for_a_doubling_rule():
-    lab = lab_with_field({cel_rules.VALIDATIONS_KEY: [{"rule": grown("x+x+x+x", 13, "self")}] * 2})
+    rules = [{"rule": grown("x+x+x+x", 13, "self")}] * 2
+    lab = lab_with_field({"type": "string", cel_rules.VALIDATIONS_KEY: rules})
 
     assert applied(lab, cron_tab(extra="a")).stderr.count(OVER_LIMIT) == 1
     assert typed(lab, "kubectl get ct nightly").status == 1
 
 
 def test_the_api_server_refuses_a_patch_that_exceeds_its_budget():
-    lab = lab_with_field({"items": {"properties": {"a": {"default": "a" * 50_000}}}})
+    item = {"type": "object", "properties": {"a": {"type": "string", "default": "a" * 50_000}}}
+    lab = lab_with_field({"type": "array", "items": item})
     applied(lab, cron_tab())
     [live] = lab.world.store.list("CronTab")
     patch = Patch("merge", {"spec": {"extra": [{}] * 100}})
@@ -216,7 +218,7 @@ def test_the_api_server_refuses_a_patch_that_exceeds_its_budget():
 def test_an_invalid_update_of_a_spec_that_is_a_list_gets_an_ordinary_error():
     lab = a_lab()
     head, _ = CRD.split("            type: object\n            required")
-    applied(lab, f"{head}            {{type: array, items: {{minimum: 1}}}}")
+    applied(lab, f"{head}            {{type: array, items: {{type: integer, minimum: 1}}}}")
     applied(lab, json.dumps({**json.loads(cron_tab()), "spec": [1]}))
 
     result = typed(lab, """kubectl patch ct nightly --type=merge -p '{"spec":[0]}'""")

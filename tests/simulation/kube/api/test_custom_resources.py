@@ -210,7 +210,7 @@ def a_lab_with_rules() -> Lab:
     """Return a lab with a definition whose objects have to fit together."""
     lab = a_lab()
     head, tail = CRD.split("            required: [cronSpec]\n            properties:\n")
-    text = f"{head}{RULES}{tail.replace('image: {type: string, default: busybox}', 'size: {}')}"
+    text = f"{head}{RULES}{tail.replace('image: {type: string, default: busybox}', 'size: {type: integer}')}"
     assert applied(lab, text).status == 0
     return lab
 

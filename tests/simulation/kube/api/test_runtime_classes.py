@@ -102,7 +102,7 @@ def test_a_pod_takes_no_more_than_its_class_says():
         (
             "operator: Exists",
             "operator: Has",
-            "scheduling.tolerations[0].operator: Unsupported value",
+            "scheduling.tolerations.tolerations[0].operator: Unsupported value",
         ),
     ],
 )

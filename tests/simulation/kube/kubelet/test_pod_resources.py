@@ -51,7 +51,7 @@ def test_a_limit_alone_is_the_request_too():
             "aggregate container requests of 2",
         ),
         ({"limits": {"memory": "1Gi"}}, {"limits": {"memory": "2Gi"}}, "pod limits of 1Gi"),
-        ({"requests": {"ephemeral-storage": "1Gi"}}, {}, "supported pod-level resource"),
+        ({"requests": {"ephemeral-storage": "1Gi"}}, {}, "Unsupported value"),
     ],
 )
 def test_a_container_has_to_fit_into_its_pod(shared, own, text):

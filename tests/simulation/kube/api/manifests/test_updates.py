@@ -75,7 +75,7 @@ def changed(before: str, after: str) -> list[str]:
             VOLUME,
             VOLUME.replace("/x", "/y"),
             "spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after "
-            "creation",
+            'creation\n {\n  "HostPath": {\n-  "Path": "/x",\n+  "Path": "/y",\n  },\n }',
         ),
         (
             "apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: x}\nspec: {hard: {pods: 1}}",

@@ -95,7 +95,7 @@ def test_a_right_manifest_passes() -> None:
         (
             "image: nginx",
             "image: nginx\n        ports: [{name: a-name-too-long-x, containerPort: 1}]",
-            f'{TEMPLATE}.ports[0].name: Invalid value: "a-name-too-long-x": must be no more than 15 bytes',
+            f'{TEMPLATE}.ports[0].name: Invalid value: "a-name-too-long-x": must be no more than 15 characters',
         ),
         (
             "image: nginx",
