@@ -1,0 +1,1 @@
+"""Compares the validation of a lab and of a real API server, on generated manifests."""
