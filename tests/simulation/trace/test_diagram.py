@@ -29,6 +29,13 @@ def steps(found, type):
     return [each for each in found["steps"] if each["type"] == type]
 
 
+def test_a_rollback_belongs_to_the_undo_and_not_to_the_stuck_rollout():
+    broken = ("kubectl set image deploy/web web=shop.local/web:9.9", "wait 30s")
+    found = trace("kubectl rollout undo deploy/web", *broken)
+    components = {each["component"] for each in steps(found, "write")}
+    assert components >= {"deployment-controller", "replicaset-controller", "kube-scheduler"}
+
+
 def test_scaling_by_one_takes_seven_writes_that_a_majority_commits():
     found = trace(SCALE)
     writes = steps(found, "write")

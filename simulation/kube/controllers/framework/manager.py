@@ -232,7 +232,7 @@ class ControllerManager:
             for name, keys_of in self._hearing.of(change):
                 if name in queues:
                     for key in keys_of(change):
-                        queues[name].add(key, due, (change.id,))
+                        queues[name].add(key, due, (change.id,), _edits(change, key))
         for name in self.reconcilers:
             if name not in queues:
                 if self.state.holder:
@@ -408,6 +408,14 @@ class ControllerManager:
         due = queue.next_due()
         if due is not None:
             self._wake(cluster, name, max(due, cluster.now + 1))
+
+
+def _edits(change: Change, key: str) -> bool:
+    """Return whether a change gives a key's own object a new spec."""
+    old, new = change.old, change.new
+    if key != change.key or old is None or new is None or change.kind == "Node":
+        return False
+    return old.metadata.generation != new.metadata.generation
 
 
 def _empty(cluster: ManagerCluster) -> QueueState:

@@ -66,10 +66,15 @@ class QueueState(State):
     decisions: dict[str, Decision] = {}
     """By autoscaler: its latest look, with all that led to the result."""
 
-    def add(self, key: str, due: Instant, causes: tuple[int, ...] = ()) -> None:
-        """Queue a key. The earliest instant wins, and so do the oldest causes unless the key is a namespace's."""
+    def add(
+        self, key: str, due: Instant, causes: tuple[int, ...] = (), is_edit: bool = False
+    ) -> None:
+        """Queue a key. The earliest instant wins, and so do the oldest causes unless the key is a namespace's.
+
+        An edit replaces the causes of a timer, such as a stuck rollout's deadline.
+        """
         waiting = self.queued.get(key)
-        if waiting is None:
+        if waiting is None or (is_edit and due < waiting.due):
             self.queued[key] = Queued(due, causes)
         else:
             waiting.due = min(waiting.due, due)
