@@ -1,11 +1,15 @@
 """Service colors: each Service keeps one color index (its lane) in every view until it is deleted."""
 
 from collections.abc import Iterable
+from itertools import chain
 
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.store.store import Change
+
+COLORS = 10
+SHOP = ("web", "cart", "pay")
 
 
 def is_system_service(service: Service) -> bool:
@@ -27,7 +31,7 @@ def on_service_changed(cluster: NetworkCluster, change: Change) -> None:
 
 
 def assign_lanes(services: Iterable[Service], before: dict[str, int]) -> dict[str, int]:
-    """Return each Service's lane. Existing Services keep theirs, and new ones get the lowest free lane."""
+    """Return each Service's lane. Existing Services keep theirs, and new ones get the lane of their name, if it's free."""
     shown = [each for each in services if not is_system_service(each)]
     shown.sort(key=lambda each: each.metadata.creation_timestamp or 0)
     keys = [f"{each.metadata.namespace}/{each.metadata.name}" for each in shown]
@@ -35,5 +39,17 @@ def assign_lanes(services: Iterable[Service], before: dict[str, int]) -> dict[st
     for key in keys:
         if key not in found:
             taken = set(found.values())
-            found[key] = next(lane for lane in range(len(keys) + 1) if lane not in taken)
+            first = _lane_of_name(key.partition("/")[2])
+            lanes = chain(range(first, COLORS), range(len(keys) + COLORS))
+            found[key] = next(lane for lane in lanes if lane not in taken)
     return found
+
+
+def _lane_of_name(name: str) -> int:
+    """Return the lane that `static/js/cluster/color.ts` gives an app without a Service, so that exposing it keeps its color."""
+    if name in SHOP:
+        return SHOP.index(name)
+    value = 0
+    for character in name:
+        value = (value * 31 + ord(character)) % 9973
+    return len(SHOP) + value % (COLORS - len(SHOP))

@@ -60,8 +60,18 @@ def test_services_keep_their_colours_when_others_come_and_go() -> None:
 
     after = {key: row["lane"] for key, row in service_rows(the_lab.world).items()}
 
-    gone = before.pop("default/cart")
-    assert after == {**before, "default/buy": 3, "default/gift": gone}
+    del before["default/cart"]
+    assert after.items() > before.items()
+    assert len({after[f"default/{name}"] for name in ("web", "pay", "buy", "gift")}) == 4
+
+
+def test_a_service_has_the_same_color_whichever_others_exist() -> None:
+    the_lab = a_lab()
+    before = service_rows(the_lab.world)["default/pay"]["lane"]
+    typed(the_lab, "kubectl delete service cart pay")
+    typed(the_lab, "kubectl expose deployment pay --port=80")
+
+    assert service_rows(the_lab.world)["default/pay"]["lane"] == before
 
 
 def test_a_crashed_pod_stays_down_if_its_kubelet_starts_without_a_control_plane() -> None:
