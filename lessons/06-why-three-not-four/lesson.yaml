@@ -19,14 +19,14 @@ controls:
     kind: switch
     value: reaches("cp-1", "cp-3")
     runs:
-      "off": [cut cp-1 cp-3, cut cp-1 cp-4, cut cp-2 cp-3, cut cp-2 cp-4]
-      "on": [heal]
+      "off": ["partition cp-1,cp-2 cp-3,cp-4"]
+      "on": ["partition cp-1,cp-2 cp-3,cp-4 --heal"]
   cable-of-five:
     kind: switch
     value: '["cp-3", "cp-4", "cp-5"].exists(n, reaches("cp-1", n))'
     runs:
-      "off": [cut cp-1 cp-3, cut cp-1 cp-4, cut cp-1 cp-5, cut cp-2 cp-3, cut cp-2 cp-4, cut cp-2 cp-5]
-      "on": [heal]
+      "off": ["partition cp-1,cp-2 cp-3,cp-4,cp-5"]
+      "on": ["partition cp-1,cp-2 cp-3,cp-4,cp-5 --heal"]
   ask-a:
     kind: button
     run: [&ask-a "kubectl --server=cp-1:6443 scale deployment web --replicas=3"]
@@ -113,7 +113,7 @@ steps:
         && reaches("cp-1", m.name) == (m.name in ["cp-1", "cp-2"]) && reaches("cp-2", m.name) == (m.name in ["cp-1", "cp-2"]))
       near:
         power: &unpowered 'machines("control-plane").exists(m, !m.on)'
-      solution: [cut cp-1 cp-3, cut cp-1 cp-4, cut cp-2 cp-3, cut cp-2 cp-4]
+      solution: ["partition cp-1,cp-2 cp-3,cp-4"]
       also:
         - [cut cp-3 cp-1, cut cp-3 cp-2, cut cp-4 cp-1, cut cp-4 cp-2]
       half:
@@ -167,7 +167,7 @@ steps:
       goal: *apart
       near:
         power: *unpowered
-      solution: [cut cp-1 cp-3, cut cp-1 cp-4, cut cp-1 cp-5, cut cp-2 cp-3, cut cp-2 cp-4, cut cp-2 cp-5]
+      solution: ["partition cp-1,cp-2 cp-3,cp-4,cp-5"]
       also:
         - [cut cp-3 cp-1, cut cp-3 cp-2, cut cp-4 cp-1, cut cp-4 cp-2, cut cp-5 cp-1, cut cp-5 cp-2]
       half:

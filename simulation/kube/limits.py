@@ -377,3 +377,18 @@ TOKEN_EXPIRATION_MAX = 2**32
 """The expirationSeconds of a volume's service account token, as in Kubernetes."""
 ERROR_DIFF_LINES_MAX = 60
 """Lines of the diff in an error about an immutable spec. More would push the error off the screen."""
+
+OBSTACLE_PODS_MAX = 200
+"""The pods that a route names for one cause of its failures."""
+
+OUTAGES_KEPT_MAX = 20
+"""The latest outages that a lab remembers."""
+
+OUTAGE_STEPS_MAX = 30
+"""The actions, and the phases, that one outage lists."""
+
+PERIODS_KEPT_MAX = 400
+"""The latest changes of the timeline's color."""
+
+PARTITION_LINKS_MAX = 100
+"""The links that one `partition` may cut. That covers any split of a lab that's drawn in full."""

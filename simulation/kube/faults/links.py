@@ -4,6 +4,7 @@ A fault on a machine's whole network (the other end is everything else) is separ
 link. Each must be healed separately.
 """
 
+from itertools import product
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -11,7 +12,7 @@ import msgspec
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Duration
 from simulation.kube.faults import disks
-from simulation.kube.limits import DELAY_MAX
+from simulation.kube.limits import DELAY_MAX, PARTITION_LINKS_MAX
 from simulation.machines.links import EVERYTHING, INTERNET, LinkDirection
 
 if TYPE_CHECKING:
@@ -27,6 +28,33 @@ def cut_link(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) ->
     if all(cluster.links.way(*way).cut for way in ways):
         raise _refused("already-cut", a, b, one_way)
     _put(cluster, ways, "cut", True, _names(a, b, one_way, "cut"))
+
+
+def partition(cluster: "FaultsCluster", a: str, b: str) -> None:
+    """Cut every link between two comma-separated groups of machines, as one fault."""
+    ways, params = _across(cluster, a, b)
+    if all(cluster.links.way(*way).cut for way in ways):
+        raise Refused("cable-already-cut", **params)
+    _put(cluster, ways, "cut", True, ("partitioned", params))
+
+
+def reconnect(cluster: "FaultsCluster", a: str, b: str) -> None:
+    """Repair every link between two comma-separated groups of machines, as one repair."""
+    ways, params = _across(cluster, a, b)
+    if not any(cluster.links.way(*way).cut for way in ways):
+        raise Refused("cable-whole", **params)
+    _put(cluster, ways, "cut", False, ("partition-healed", params))
+
+
+def _across(cluster: "FaultsCluster", a: str, b: str) -> tuple[Ways, dict[str, str | int]]:
+    """Return the directions between two groups, and the groups' names for a sentence."""
+    sides = [[name for name in dict.fromkeys(side.split(",")) if name] or [side] for side in (a, b)]
+    for name in (*sides[0], *sides[1]):
+        cluster.machine(name)
+    if len(sides[0]) * len(sides[1]) > PARTITION_LINKS_MAX:
+        raise Refused("partition-too-large", limit=PARTITION_LINKS_MAX)
+    ways = [way for ends in product(*sides) for way in _ways(cluster, ends[0], ends[1], False)]
+    return ways, {"a": ", ".join(sides[0]), "b": ", ".join(sides[1])}
 
 
 def delay_link(

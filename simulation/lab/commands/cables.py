@@ -1,4 +1,4 @@
-"""Network fault commands: cut, delay, loss, hold, release and heal.
+"""Network fault commands: cut, partition, delay, loss, hold, release and heal.
 
 If `b` is omitted, a command applies to all links of `a`. With `one_way`, it applies only to traffic from
 `a` to `b`.
@@ -45,6 +45,30 @@ class Cut(Fault, frozen=True, tag="cut"):
 
     def run(self, world: World, id: str, actor: str) -> None:
         links.cut_link(world, self.a, self.b, self.one_way)
+
+
+class Partition(Fault, frozen=True, tag="partition"):
+    a: str
+    b: str
+    heal: bool = False
+
+    declaration = Declaration(
+        usage="partition NODE,… NODE,… [--heal]",
+        group="network",
+        description="Cut or repair all the links between two groups of nodes at the same moment.",
+        stories={
+            "partitioned": Story(
+                "The network split, with {a} on one side and {b} on the other", BAD
+            ),
+            "partition-healed": Story("{a} can reach {b} again", GOOD),
+        },
+        refusals={
+            "partition-too-large": "A partition can cut at most {limit} links. Use smaller groups, or cut each node",
+        },
+    )
+
+    def run(self, world: World, id: str, actor: str) -> None:
+        (links.reconnect if self.heal else links.partition)(world, self.a, self.b)
 
 
 class Delay(Fault, frozen=True, tag="delay"):

@@ -15,7 +15,7 @@ from simulation.lab.limits import NUMBER_DIGITS_MAX
 from simulation.shell.errors import CommandError
 
 PLACEHOLDERS = {
-    "machine": r"NODE(\|\S+)?",
+    "machine": r"NODE([|,]\S+)?",
     "server": "SERVER",
     "vm": "VM",
     "image": "IMAGE",

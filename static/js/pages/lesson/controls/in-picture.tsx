@@ -24,7 +24,7 @@ export function pictureControls(controls: Controls): Omit<LessonActions, "select
 }
 
 const isCable = ({ kind, has_items: hasItems, options }: Control) =>
-  kind === "switch" && !hasItems && options.some(({ run }) => run[0].startsWith("cut "));
+  kind === "switch" && !hasItems && options.some(({ run }) => /^(cut|partition) /.test(run[0]));
 
 function powerButton(controls: Controls, name: string): VNode | undefined {
   const control = controls.find("power", name);
