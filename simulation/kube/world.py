@@ -45,7 +45,7 @@ from simulation.kube.controllers.framework.manager import ControllerManager
 from simulation.kube.etcd import leadership
 from simulation.kube.etcd.group import RaftGroup
 from simulation.kube.etcd.leadership import LeadershipObserver
-from simulation.kube.faults import control_plane, impact, power, processes
+from simulation.kube.faults import control_plane, impact, outages, power, processes
 from simulation.kube.faults.declaration import Declaration
 from simulation.kube.faults.membership import Members
 from simulation.kube.faults.recorder import record_fault
@@ -150,6 +150,8 @@ class World(Cluster):
         self.quota = state.quota
         self.last_fault = state.last_fault
         self.aftermath = state.aftermath
+        self.outages = state.outages or None
+        """None until the lab opens."""
         self.fault_declarations: dict[str, Declaration] = {}
         self.marks = ChangeTracker()
         self.moves = 0
@@ -189,6 +191,7 @@ class World(Cluster):
         state.now, state.last_fault = self.now, self.last_fault
         state.aftermath, state.workers_made = self.aftermath, self.workers_made
         state.docker_scripts = self.docker_scripts or msgspec.UNSET
+        state.outages = self.outages or msgspec.UNSET
         state.autoscaler = self.autoscaler or msgspec.UNSET
         state.timeline = self.timeline.events()
         state.consensus = self.consensus.state
@@ -277,6 +280,9 @@ class World(Cluster):
             script_events.adopt_old_scripts(self)
         if change.kind == "Pod":
             self.traffic.pod_changed(change.key)
+            # No workload reports the eviction of a bare pod.
+            if self.outages and self.outages.missing and change.either.metadata.deletion_timestamp:
+                outages.update_log(self, self.outages)
         else:
             self._on_non_pod_commit(change)
         if change.kind == "EndpointSlice":
@@ -300,6 +306,8 @@ class World(Cluster):
             filesystem.reclaim_volume_files(self.machines, self.outside.written, change)
         if change.kind in ("Deployment", "Node"):
             impact.update_impact(self)
+        if self.outages and change.kind in ("Deployment", "Node", "StatefulSet"):
+            outages.update_log(self, self.outages)
         kubernetes_service.on_change(self, change)
         service_colors.on_service_changed(self, change)
 
@@ -321,6 +329,8 @@ class World(Cluster):
         self.heartbeats.review(self, cause)
         self.leader_election.review(self, cause)
         triggers.schedule_scan(self)
+        if self.outages:
+            outages.note_faults(self, self.outages, cause)
 
     def cables_changed(self, cause: int, before_ticks: bool = False) -> None:
         self.api.released(self)
@@ -402,6 +412,8 @@ class World(Cluster):
 
     def on_traffic_solved(self) -> None:
         impact.update_impact(self)
+        if self.outages:
+            outages.update_log(self, self.outages)
 
     def on_usage_increased(self, node: str, owner: str = "") -> None:
         eviction.on_usage_increased(self, node, owner)

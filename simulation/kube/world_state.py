@@ -17,6 +17,7 @@ from simulation.kube.etcd.leadership import LeadershipState
 from simulation.kube.etcd.state import RaftGroupState
 from simulation.kube.faults.impact import FaultImpact
 from simulation.kube.faults.membership import MembersState
+from simulation.kube.faults.outage_log import OutageLog
 from simulation.kube.kubelet.state import KubeletsState
 from simulation.kube.network.checkpoint import (
     PackedProxyCaches,
@@ -39,6 +40,7 @@ class WorldState(State):
     last_fault: int = 0
     aftermath: FaultImpact | None = None
     """The latest fault that stopped a node's heartbeats, and its effects."""
+    outages: OutageLog | msgspec.UnsetType = msgspec.UNSET
     workers_made: int = 0
     settings: Settings = msgspec.field(default_factory=Settings)
     machines: dict[str, Machine] = {}

@@ -94,7 +94,13 @@ def not_ready_at(world: World, node: str) -> Instant | None:
 
 def is_monitoring_nodes(world: World) -> bool:
     """Return whether a controller is timing silent nodes, which requires that it runs and can write."""
-    return bool(world.manager.state.holder) and world.has_quorum()
+    holder = world.manager.state.holder
+    if not holder or not world.has_quorum():
+        return False
+    # Its writes go through its own etcd member, which has to reach the leader.
+    return world.links.are_sound() or world.links.both_ways(
+        holder, world.consensus.leader() or holder
+    )
 
 
 def _judged_at(world: World, node: str) -> Instant | None:
@@ -115,7 +121,8 @@ def next_eviction_at(world: World, node: str, pod_uid: str = "") -> Instant | No
     found = world.store.get(Node, node)
     if queue is None or node not in queue.queued or found is None:
         return None
-    if not any(taint.effect == NO_EXECUTE for taint in found.spec.taints):
+    is_tainted = any(taint.effect == NO_EXECUTE for taint in found.spec.taints)
+    if not is_tainted or not world.traffic.state.had_quorum:
         return None
     pods = [pod.metadata.uid for _, pod in world.store.by(PODS_BY_NODE, node)]
     notes = [queue.notes.get(f"{node}/{uid}") for uid in pods if pod_uid in ("", uid)]

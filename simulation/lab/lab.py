@@ -19,6 +19,7 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
 from simulation.kube.api.registry.migration import migrate_objects
 from simulation.kube.api.rest.outbox import REPLY_PURPOSE, Outbox
+from simulation.kube.faults.outages import start_log
 from simulation.kube.kubelet.component_logs import drop_resolved_failures
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.world_state import WorldState
@@ -157,6 +158,7 @@ class Lab:
         lab.advance(initial_world.OPENS_AT)
         drop_resolved_failures(world)
         add_school_images(world, genesis)
+        world.outages = start_log(world)
         # Checkpoints don't keep old changes. If they were kept here, a new watch would replay them instead of
         # listing, and this lab would differ from a thawed copy.
         world.store.compact(world.watches.oldest_seen())
@@ -175,6 +177,7 @@ class Lab:
         world = TerminalWorld(Dice(genesis.seed), calendar, state.world)
         if genesis.engine <= LATE_DETECTION_ENGINE:
             world.heartbeats.state.drifts_after = END_OF_TIME
+        world.outages = world.outages or start_log(world)
         return cls(genesis, world, state.sessions, state.refusals, state.actors)
 
     def freeze(self, compress: bool = True) -> bytes:

@@ -10,6 +10,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.store.indexes import PODS_BY_NODE, PODS_BY_OWNER
 from simulation.kube.store.store import Change
 from simulation.kube.world import World
+from simulation.lab.countdowns import is_monitoring_nodes
 
 Names = dict[str, None]
 """Names in the order in which they were found, each once."""
@@ -50,9 +51,12 @@ class DirtyTracker:
         self._counting: tuple[Any, ...] = ()
         """Who counts the silence of nodes, and since when."""
         self._has_quorum = True
+        self._faults: dict[str, str] = {}
         self._links: dict[str, Any] = {}
 
-    def look(self, world: World, links: dict[str, Any], is_whole: bool = True) -> DirtySet:
+    def look(
+        self, world: World, links: dict[str, Any], faults: dict[str, str], is_whole: bool = True
+    ) -> DirtySet:
         """Return the news since the last look.
 
         links: the rows of the cables, as they are now. is_whole: what really happens in each pod is told;
@@ -71,6 +75,9 @@ class DirtyTracker:
         had_quorum, self._has_quorum = self._has_quorum, world.has_quorum()
         if had_quorum != self._has_quorum:
             marked |= self._dark
+        were_lost, self._faults = self._faults, faults
+        lost = were_lost | faults
+        marked |= {name: None for name in lost if were_lost.get(name) != faults.get(name)}
         known, marked = self._dark, dict.fromkeys(world.machines) if news.is_all else marked
         now_dark = [name for name in marked if not _is_heard(world, name)]
         self._dark = {name: None for name in known if name not in marked} | dict.fromkeys(now_dark)
@@ -80,7 +87,8 @@ class DirtyTracker:
         for change in news.changes:
             _follow(world, news, change)
         news.machines |= marked
-        parted = known | self._dark
+        rebooted = (n for n in marked if n in world.machines and world.machines[n].boots > 1)
+        parted = {*known, *self._dark, *lost, *rebooted}
         for name in marked if is_whole else [name for name in marked if name in parted]:
             news.pods |= dict.fromkeys(key for key, _ in world.store.by(PODS_BY_NODE, name))
         if is_whole and load is not self._load:
@@ -114,7 +122,7 @@ def _evicting(world: World) -> Names:
 
 def _counting(world: World) -> tuple[Any, ...]:
     manager, heartbeats = world.manager.state, world.heartbeats.state
-    return manager.term, manager.holder, heartbeats.looks_from, world.has_quorum()
+    return manager.term, manager.holder, heartbeats.looks_from, is_monitoring_nodes(world)
 
 
 def _follow(world: World, news: DirtySet, change: Change) -> None:

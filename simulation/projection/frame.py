@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection
 from typing import Any
 
 from simulation.kernel.reasons import Refused
+from simulation.kube.faults.lost_nodes import find_lost_nodes
 from simulation.kube.objects.node import Node
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.world import World
@@ -21,9 +22,13 @@ from simulation.projection.capacity import disk_rows, scaling_rows
 from simulation.projection.deltas import Delta, Rows, Tables, compute_delta, update_rows
 from simulation.projection.dirty_set import DirtySet, DirtyTracker
 from simulation.projection.fault_clocks import clocks_row
+from simulation.projection.harms import HarmTables
 from simulation.projection.history import History
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
+from simulation.projection.lost_nodes import LostTable
+from simulation.projection.outages import OutageTables
 from simulation.projection.pods import PodTable
+from simulation.projection.quorum import quorum_row
 from simulation.projection.story import StoryTable
 from simulation.projection.tiles import TileTable
 from simulation.projection.topics import OptionalTables
@@ -34,6 +39,8 @@ Read = Callable[[World], Rows]
 WORKLOADS = ("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet")
 ROUTING = ("Ingress", "IngressClass", "Secret")
 """Kinds that an Ingress depends on: its class, and the certificates that it shows."""
+CAUSES = ("harm", "obstacle", "outage", "problem")
+"""The tables that would diagnose protected homework."""
 
 
 def is_large(world: World) -> bool:
@@ -55,6 +62,7 @@ class FrameFolder:
         """Tables that are read only where something changed."""
         self._pods, self._tiles = PodTable(), TileTable()
         self._optional = OptionalTables()
+        self._lost, self._harms, self._outages = LostTable(), HarmTables(), OutageTables()
         self._is_whole = True
         self._story = StoryTable(self.history)
         self._files: dict[str, tuple[str, dict[str, Any]]] = {}
@@ -111,8 +119,8 @@ class FrameFolder:
         is_whole = not is_large(world)
         if is_whole != self._is_whole:
             self._begin(is_whole)
-        links = rows.link_rows(world)
-        news = self._looker.look(world, links, is_whole)
+        links, faults = rows.link_rows(world), find_lost_nodes(world)
+        news = self._looker.look(world, links, faults, is_whole)
         services = self._kept("service", news, ("EndpointSlice", "Service"), self._services)
         tables: Tables = {
             "machine": self._machines(news),
@@ -146,16 +154,20 @@ class FrameFolder:
             self._tiles.read(world, news)
             tables["pod"], tables["tile"] = self._tiles.unwell, self._tiles.tiles
             tables["census"] = self._tiles.census()
+        tables["lost"] = self._lost.read(world, news, faults, tables["node"])
+        tables |= self._outages.read(world)
         if world.servers():
             del tables["office"]
             tables |= servers.server_tables(world, tables.get("file", {}))
             tables["settings"]["lab"]["kind"] = "servers"
         else:
-            tables |= self._optional.read(world, news)
+            tables["quorum"] = {"etcd": quorum_row(world)}
+            tables |= self._harms.read(world, tables["lost"]) | self._optional.read(world, news)
         clocks = clocks_row(world)
         if clocks is not None:
             tables["clocks"] = {"fault": clocks}
-        return {name: table for name, table in tables.items() if table}
+        hidden = CAUSES if self.lab.sessions.state.is_protected is True else ()
+        return {name: table for name, table in tables.items() if table and name not in hidden}
 
     def _begin(self, is_whole: bool) -> None:
         """Forget what was read: the lab has grown so large that other things are told of it, or shrunk."""

@@ -68,3 +68,6 @@ SUBJECT_FILE_CHARACTERS_MAX = 20_000
 
 MANIFESTS_WORK_MAX = 100_000
 """Work for parsing the terminal's manifests for a figure, which happens each time that one of them changes."""
+
+HARM_PODS_MAX = 8
+"""The pods that a harm names as its cause."""

@@ -32,6 +32,7 @@ from simulation.lab.countdowns import is_monitoring_nodes, next_eviction_at, not
 from simulation.machines.machine import BOOTING, Machine, processes_of, resource_usage
 from simulation.projection.deltas import Row, Rows
 from simulation.projection.latest_change import latest_change
+from simulation.projection.pod_state import is_running, state_of
 
 
 def machine_row(world: World, machine: Machine, is_whole: bool = True) -> Row:
@@ -182,6 +183,8 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
         "image": pod.spec.containers[0].image if pod.spec.containers else "",
         "labels": {name: value for name, value in meta.labels.items() if name != HASH_LABEL},
         "containers": _containers_of(pod) if len(pod.spec.containers) > 1 else [],
+        "runs": is_running(world, pod),
+        "state": state_of(world, pod),
         "reality": reality,
         "ghost": parted == GHOST,
         "orphan": parted == ORPHAN,
@@ -330,6 +333,7 @@ def service_rows(world: World, is_whole: bool = True) -> Rows:
             "node_ports": [each.node_port for each in spec.ports if each.node_port],
             "selector": spec.selector or {},
             **({"endpoints": endpoints} if is_whole else {"listed": len(listed)}),
+            "created": meta.creation_timestamp,
             "lane": lanes.get(key, 0),
             "system": is_system_service(service),
         }

@@ -5,13 +5,11 @@ a pod that is a few pixels wide. Failing and pending pods also get full rows, up
 details are sent when a viewer opens it.
 """
 
-import re
 from collections import Counter
 from functools import lru_cache
 from heapq import nsmallest
 from string import ascii_letters, digits
 
-from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition, is_ready
@@ -20,6 +18,7 @@ from simulation.projection import rows
 from simulation.projection.deltas import Row, Rows, update_rows
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import UNWELL_PODS_TOLD_MAX
+from simulation.projection.pod_state import state_of
 from simulation.projection.slots import SlotAllocator
 
 FREE_SLOT = "."
@@ -44,8 +43,16 @@ LETTERS = {
 UNWELL = (FAILING, UNFIT, WAITING)
 """Pods that are told whole, the gravest first."""
 
-FAILS = re.compile("Err|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown")
-"""What kubectl prints of pods that fail, as in `static/js/cluster/status.ts`."""
+LETTER_OF_STATE = {
+    "ok": READY,
+    "start": "s",
+    "unready": "s",
+    "gone": "t",
+    "ghost": "g",
+    "orphan": "o",
+    "done": "c",
+    "bad": FAILING,
+}
 
 MARKS = ascii_letters + digits
 
@@ -61,24 +68,10 @@ def workload_mark(key: str) -> str:
 
 def letter_of(world: World, pod: Pod) -> str:
     """Return what is seen of a pod."""
-    if pod.metadata.deletion_timestamp is not None:
-        return "o" if rows.pod_discrepancy(world, pod) == rows.ORPHAN else "t"
-    if not pod.spec.node_name:
-        scheduled = get_condition(pod, "PodScheduled")
-        is_unfit = scheduled is not None and scheduled.reason == "Unschedulable"
-        return UNFIT if is_unfit else WAITING
-    parted = rows.pod_discrepancy(world, pod)
-    is_unheard = parted != rows.GHOST and not world.watches.connected(pod.spec.node_name)
-    # Without a control plane, every node is out of touch, and that says nothing about this pod.
-    if is_unheard and is_ready(pod) and not world.has_quorum():
-        return READY if parted == rows.ORPHAN else FAILING
-    if parted:
-        return "g" if parted == rows.GHOST else "o"
-    if pod.status.phase == "Succeeded":
-        return "c"
-    if pod.status.phase == "Failed" or FAILS.search(pod_status(pod)):
-        return FAILING
-    return READY if is_ready(pod) else "s"
+    if (state := state_of(world, pod)) != "pend":
+        return LETTER_OF_STATE[state]
+    scheduled = get_condition(pod, "PodScheduled")
+    return UNFIT if scheduled is not None and scheduled.reason == "Unschedulable" else WAITING
 
 
 class TileTable:

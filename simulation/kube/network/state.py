@@ -11,6 +11,7 @@ from simulation.kube.network.flows import Rates
 from simulation.kube.network.ingress.annotations.rate_limit import Bucket
 from simulation.kube.network.ingress.tables import IngressTables
 from simulation.kube.network.load_patterns import LoadPattern
+from simulation.kube.network.obstacles import Obstacle
 from simulation.kube.network.services import ServiceInfo, ServiceMap
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.shutdown_log import ShutdownLog
@@ -37,6 +38,8 @@ class Route(State):
     """Whether users keep their connections."""
     held: dict[str, dict[str, int]] = {}
     """By Service port: pod to its part of the connections that are kept."""
+    obstacles: tuple[Obstacle, ...] | msgspec.UnsetType = msgspec.UNSET
+    """Where its requests fail or are retried."""
 
 
 class Client(State):

@@ -85,7 +85,9 @@ def test_pods_keep_serving_without_a_quorum(large: Lab) -> None:
     large.advance(large.now + MINUTE)
     folder.delta()
 
-    assert folder.snapshot()["census"]["pods"] == {"r": 12}
+    assert folder.snapshot()["census"]["pods"] == {"r": 11, "o": 1}, (
+        "only the cut-off pod stands out"
+    )
 
 
 def test_a_dead_workers_pods_are_counted_until_the_control_plane_notices(large: Lab) -> None:

@@ -111,6 +111,8 @@ class CallGraph:
         self.capacity: dict[str, MilliRate] = {}
         self.called: dict[str, MilliRate] = {}
         """The rate of calls that each pod serves, once `propagate` has run."""
+        self.failing: set[str] = set()
+        """The pods that fail some of the requests delivered to them."""
 
     def deliver(
         self,
@@ -134,6 +136,7 @@ class CallGraph:
             handling.rate += served
             lost = min(served * (WHOLE - handling.ok) // WHOLE, ok + slow)
             if lost:
+                self.failing.add(pod)
                 failed[handling.cause] = failed.get(handling.cause, 0) + lost
                 ok, slow = max(ok - lost, 0), slow - max(lost - ok, 0)
         return replace(rates, ok=ok, slow=slow, failed=failed)

@@ -25,6 +25,7 @@ from simulation.kube.network.nginx.logs import sample_failures
 from simulation.kube.network.nginx.rate_limits import LIMITED, allowed_rate, connection_limited_rate
 from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
 from simulation.kube.network.nginx.upstreams import max_tries, order_by_hash
+from simulation.kube.network.obstacles import Obstacle, at_endpoints, at_ingress
 from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.network.traffic.browser import (
     Destination,
@@ -53,6 +54,7 @@ class Passed(Record):
     """The Service port that they are for, if they are for any, and its canary."""
     canary: str = ""
     log: tuple[str, ...] = ()
+    obstacles: tuple[Obstacle, ...] = ()
 
 
 def solve_ingress_flow(
@@ -63,7 +65,8 @@ def solve_ingress_flow(
     end = destination_of(cluster, controller, name)
     if end.rule is None:
         fate = {end.failed: rate} if end.failed and rate else {}
-        return Passed((Rates(0 if end.failed else rate, failed=fate, latency_ms=2),))
+        ended = Rates(0 if end.failed else rate, failed=fate, latency_ms=2)
+        return Passed((ended,), obstacles=tuple(at_ingress(ended)))
     service, canary, options = end.rule.backend, "", end.rule.options
     passing = rate
     if options.throttle is not None:
@@ -71,6 +74,7 @@ def solve_ingress_flow(
         passing = allowed_rate(options.throttle, rate, total)
     log: list[str] = []
     parts = [Rates(failed={LIMITED: rate - passing} if rate > passing else {})]
+    obstacles = list(at_ingress(parts[0]))
     late = ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, controller.pod.spec.node_name)
     asked, scheme = _first(name), options.scheme_for(end.scheme)
     headers = forwarded_headers(NginxRequest(end.host, scheme=end.scheme), options)
@@ -80,6 +84,7 @@ def solve_ingress_flow(
         canary = backend if (end.rule.canary or end.rule.http) and backend != service else canary
         if chosen.error:
             parts.append(Rates(failed={"invalid-backend": part} if part else {}, latency_ms=2))
+            obstacles += at_ingress(parts[-1])
             continue
         found = resolve_upstream_targets(
             cluster, controller.pod, controller.tables, backend, scheme
@@ -94,11 +99,15 @@ def solve_ingress_flow(
             in_turn = order_by_hash(cluster, options, asked, tuple(halved))[: max_tries(options)]
             halved = [each for each in in_turn if each.state == RESPONDS][:1] or in_turn
         spread = weight_targets(cluster.traffic.state.routes[name], backend, halved)
-        solved = _solved(part, spread, build_retry_policy(options, late), options.throttle)
-        parts += [graph.deliver(each, spread, host, end.path, scheme, headers) for each in solved]
+        policy = build_retry_policy(options, late)
+        solved = _solved(part, spread, policy, options.throttle)
+        for each in solved:
+            parts.append(graph.deliver(each, spread, host, end.path, scheme, headers))
+            key = backend.partition(":")[0]
+            obstacles += at_endpoints(parts[-1], key, spread, graph.failing, policy.tries > 1)
         if part:
             log += sample_failures(Request(end.host, end.path), backend, spread, solved)
-    return Passed(tuple(parts), service, canary, log=tuple(log))
+    return Passed(tuple(parts), service, canary, tuple(log), tuple(obstacles))
 
 
 def _first(name: str) -> NginxRequest:

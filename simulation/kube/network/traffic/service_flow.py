@@ -12,6 +12,7 @@ from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import is_ingress_port, resolve_target
 from simulation.kube.network.flows import ROUND_TRIPS, MilliRate, Rates, RetryPolicy, solve_flow
 from simulation.kube.network.load_patterns import weight_targets
+from simulation.kube.network.obstacles import Obstacle, at_endpoints, at_ingress
 from simulation.kube.network.policies import PacketFilter
 from simulation.kube.network.routes import balancer_address
 from simulation.kube.network.traffic.call_graph import CallGraph
@@ -43,8 +44,9 @@ def solve_service_flow(graph: CallGraph, name: str, rate: MilliRate) -> Passed |
     service = load_balancers.find_service(cluster, host)
     nodes = load_balancers.backends_by_node(cluster, service, port) if service else {}
     if service is None or not nodes:
-        return Passed((Rates(failed={"connect-timeout": rate} if rate else {}),))
-    key, parts = key_of(service), []
+        lost = Rates(failed={"connect-timeout": rate} if rate else {})
+        return Passed((lost,), obstacles=tuple(at_ingress(lost)))
+    key, parts, obstacles = key_of(service), [], list[Obstacle]()
     for number, (node, backends) in enumerate(nodes.items()):
         if any(is_ingress_port(cluster, each.pod, each.port) for each in backends):
             return None
@@ -59,4 +61,5 @@ def solve_service_flow(graph: CallGraph, name: str, rate: MilliRate) -> Passed |
         share = rate // len(nodes) + (number < rate % len(nodes))
         rates = solve_flow(share, targets, NO_RETRIES)
         parts.append(graph.deliver(rates, targets, host, f"/{name.partition('/')[2]}"))
-    return Passed(tuple(parts), key)
+        obstacles += at_endpoints(parts[-1], key, targets, graph.failing, retries=False)
+    return Passed(tuple(parts), key, obstacles=tuple(obstacles))

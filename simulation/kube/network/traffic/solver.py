@@ -3,11 +3,13 @@
 It does no work between changes. `kube/network/routes.py` accumulates the request totals for those intervals.
 """
 
+from msgspec import UNSET
+
 from simulation.containers import published_ports
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration, MilliCpu
 from simulation.kube.limits import OVERLOAD_PASSES_MAX, SOLVED_AT_ONCE_MAX
-from simulation.kube.network import cpu_counters, policies, stale_endpoints
+from simulation.kube.network import cpu_counters, obstacles, policies, stale_endpoints
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods, is_serving, rps_per_core
 from simulation.kube.network.flows import Rates
@@ -18,7 +20,11 @@ from simulation.kube.network.routes import PODS, SolverInputs, balancer_address
 from simulation.kube.network.state import FrozenProxyCache
 from simulation.kube.network.traffic import callers, clients, endpoint_gaps, failures, load_balancer
 from simulation.kube.network.traffic.call_graph import CallGraph
-from simulation.kube.network.traffic.ingress_flow import IngressController, solve_ingress_flow
+from simulation.kube.network.traffic.ingress_flow import (
+    IngressController,
+    Passed,
+    solve_ingress_flow,
+)
 from simulation.kube.network.traffic.service_flow import forwarding_nodes, solve_service_flow
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
@@ -112,7 +118,9 @@ def solve(cluster: NetworkCluster, event: Event) -> None:
 def _solve_rates(graph: CallGraph, controllers: list[IngressController]) -> CallGraph:
     """Compute the rates of all routes and clients, and of the calls that they cause."""
     for name, each in sorted(graph.cluster.traffic.state.routes.items()):
-        each.rates, each.service, each.canary = _rates_of(graph, name, each.rps, controllers)
+        found = _solve_route(graph, name, each.rps, controllers)
+        (each.rates,), each.service, each.canary = found.parts, found.service, found.canary
+        each.obstacles = obstacles.merge(found.obstacles) or UNSET
     clients.solve_client_rates(graph.cluster, graph)
     graph.propagate()
     return graph
@@ -223,30 +231,35 @@ def controllers_in_rotation(cluster: NetworkCluster) -> list[IngressController]:
     return found
 
 
-def _rates_of(
+def _solve_route(
     graph: CallGraph, name: str, rps: int, controllers: list[IngressController]
-) -> tuple[Rates, str, str]:
-    """Return how the requests of a route fare, the Service they are for, and its canary."""
+) -> Passed:
+    """Return the outcome of a route's requests, with all of their rates in one part."""
     cluster, rate = graph.cluster, rps * 1000
     if cluster.outside.balancer:
-        return load_balancer.balance_route(cluster, name, rate), "", ""
+        return Passed((load_balancer.balance_route(cluster, name, rate),))
     if direct := solve_service_flow(graph, name, rate):
-        return combine([*direct.parts]), direct.service, ""
+        return Passed((combine([*direct.parts]),), direct.service, obstacles=direct.obstacles)
     if not controllers:
-        return Rates(failed={"unreachable": rate} if rate else {}), "", ""
+        lost = Rates(failed={"unreachable": rate} if rate else {})
+        return Passed((lost,), obstacles=tuple(obstacles.at_ingress(lost)))
+    met: list[obstacles.Obstacle] = []
     parts, service, canary, count = [], "", "", len(controllers)
     for number, controller in enumerate(controllers):
         share = rate // count + (number < rate % count)
         if not controller.answers:
             parts.append(Rates(failed={"connect-timeout": share} if share else {}))
+            met += obstacles.at_ingress(parts[-1], key_of(controller.pod))
             continue
         found = solve_ingress_flow(graph, controller, name, share, count)
         parts += found.parts
+        met += found.obstacles
         cluster.log(
             controller.pod.spec.node_name, key_of(controller.pod), found.log, f"route {name}"
         )
         service, canary = found.service or service, found.canary if found.service else canary
-    return combine(parts), service.partition(":")[0], canary.partition(":")[0]
+    service, canary = service.partition(":")[0], canary.partition(":")[0]
+    return Passed((combine(parts),), service, canary, obstacles=tuple(met))
 
 
 def combine(parts: list[Rates]) -> Rates:

@@ -1,0 +1,70 @@
+"""Lost nodes: what really keeps a machine from the control plane, and how far Kubernetes has reacted."""
+
+from simulation.kube.faults.cluster import FaultsCluster
+from simulation.kube.faults.impact import HEARTBEATS
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.pods import get_condition, is_finished
+from simulation.kube.store.indexes import PODS_BY_NODE
+from simulation.kube.store.store import Store
+from simulation.machines.links import EVERYTHING
+from simulation.machines.machine import ON, Machine
+
+CUT = "cut"
+UNNOTICED, WAITING, EVICTED, EMPTY = "unnoticed", "waiting", "evicted", "empty"
+
+
+def fault_of(cluster: FaultsCluster, machine: Machine) -> str:
+    """Return "off", "booting", CUT, the stopped process that heartbeats need, or an empty string."""
+    if machine.power != ON:
+        return machine.power
+    if not cluster.links.are_sound() and _is_cut(cluster, machine.name):
+        return CUT
+    return next((each for each in HEARTBEATS if each in machine.stopped), "")
+
+
+def find_lost_nodes(cluster: FaultsCluster) -> dict[str, str]:
+    """Return the fault of each machine that has one."""
+    cabled = {name for pair in cluster.links.faulty_pairs() for name in pair}
+    return {
+        name: fault
+        for name, machine in cluster.machines.items()
+        if (machine.power != ON or machine.stopped or name in cabled)
+        and (fault := fault_of(cluster, machine))
+    }
+
+
+def _is_cut(cluster: FaultsCluster, name: str) -> bool:
+    """Return whether a machine can't reach the majority, or any of the control plane if there's no majority."""
+    links = cluster.links
+    if links.is_cut(name, EVERYTHING):
+        return True
+    members = cluster.control_plane()
+    reached = [each for each in members if links.both_ways(name, each)]
+    if len(reached) == len(members) or not any(name in pair for pair in links.faulty_pairs()):
+        return False
+    return not reached or (
+        cluster.has_quorum() and not any(map(cluster.api.can_write_from, reached))
+    )
+
+
+def movable_pods(store: Store, node: str) -> list[Pod]:
+    """Return a node's unfinished pods, without the DaemonSets' and the static ones, which are never evicted."""
+    return [
+        pod
+        for _, pod in store.by(PODS_BY_NODE, node)
+        if not is_finished(pod)
+        and not any(each.kind in ("DaemonSet", "Node") for each in pod.metadata.owner_references)
+    ]
+
+
+def phase_of(store: Store, name: str) -> str:
+    """Return how far Kubernetes has come with a lost node."""
+    node = store.get(Node, name)
+    ready = get_condition(node, "Ready") if node is not None else None
+    if ready is not None and ready.status == "True":
+        return UNNOTICED
+    pods = movable_pods(store, name)
+    if any(pod.metadata.deletion_timestamp is None for pod in pods):
+        return WAITING
+    return EVICTED if pods else EMPTY

@@ -1,0 +1,202 @@
+"""Outage tracking. An outage's cost comes from the routes' own totals, so overlapping failures are counted once."""
+
+from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.faults import lost_nodes
+from simulation.kube.faults.cluster import FaultsCluster
+from simulation.kube.faults.outage_log import Outage, OutageLog
+from simulation.kube.limits import OUTAGE_STEPS_MAX, OUTAGES_KEPT_MAX, PERIODS_KEPT_MAX
+from simulation.kube.network.traffic.failures import FELT, LOADS
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.workload import Deployment, ReplicaSet, StatefulSet
+from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.store.store import Store
+from simulation.machines.machine import BOOTING, WORKER
+
+RELAPSE: Duration = 20 * SECOND
+"""Trouble that returns this soon continues the last outage, as when each pod of a rollout drops a few requests."""
+CAUSE_AGE_MAX: Duration = 5 * SECOND
+"""Proxies have acted on a change by then."""
+
+
+def start_log(cluster: FaultsCluster) -> OutageLog:
+    """Return a log that starts now. A lab from before engine 13 may be in an outage, and knows its latest fault."""
+    log = OutageLog(counted_at=cluster.now, totals=_failed_totals(cluster))
+    note_faults(cluster, log, cluster.last_fault)
+    impact = cluster.aftermath
+    if log.outages and log.outages[0].end is not None:
+        log.outages = []
+    if log.outages and impact is not None and impact.over_at is None:
+        outage = log.outages[0]
+        outage.start, outage.phases = impact.at, [(impact.at, outage.phases[0][1])]
+        if failed := impact.failed + impact.hurt.failing * (cluster.now - impact.counted_at):
+            outage.failed, outage.failing_for = {"": failed}, cluster.now - impact.at
+    return log
+
+
+def note_faults(cluster: FaultsCluster, log: OutageLog, cause: int) -> None:
+    """Add the workers that have just been lost to the outage."""
+    known, faults = set(log.lost), lost_nodes.find_lost_nodes(cluster)
+    log.lost = [name for name in faults if cluster.machines[name].role == WORKER]
+    for name in log.lost:
+        # A worker that's booting for the first time has no Node yet.
+        if name not in known and cluster.store.get(Node, name) is not None:
+            outage = _open_outage(cluster, log)
+            log.missing.setdefault(name, _ready_counts(cluster.store, name))
+            if name not in outage.nodes:
+                outage.nodes.append(name)
+            _add_action(cluster, outage, cause or cluster.last_fault)
+    update_log(cluster, log)
+
+
+def update_log(cluster: FaultsCluster, log: OutageLog) -> None:
+    """Bring the log up to date after a change in the traffic, a node or a workload."""
+    routes = cluster.traffic.state.routes
+    failing = [name for name, each in routes.items() if sum(each.rates.failed.values()) >= FELT]
+    for name in failing:
+        if name not in log.failing:
+            _add_action(cluster, _open_outage(cluster, log), _find_cause(cluster, name))
+    if log.outages and (outage := log.outages[-1]).end is None:
+        _count(cluster, log, outage)
+        # The oldest loss sets the phase, so a zone's hundreds of workers cost no more than one.
+        while log.missing and has_recovered(cluster, log, oldest := next(iter(log.missing))):
+            del log.missing[oldest]
+        if not failing and not log.missing:
+            _close(outage, cluster.now)
+        elif len(outage.phases) < OUTAGE_STEPS_MAX:
+            _enter(outage.phases, cluster.now, _phase(cluster, log))
+    log.failing = failing
+    _enter(log.periods, cluster.now, _color(cluster, log))
+    del log.periods[:-PERIODS_KEPT_MAX]
+
+
+def has_recovered(cluster: FaultsCluster, log: OutageLog, name: str, phase: str = "") -> bool:
+    """Return whether a lost worker is Ready again, or its pods have been replaced."""
+    if name not in log.missing:
+        return True
+    phase = phase or lost_nodes.phase_of(cluster.store, name)
+    if phase == lost_nodes.UNNOTICED:
+        return name not in log.lost
+    return phase != lost_nodes.WAITING and all(
+        (workload := _get_workload(cluster.store, key)) is None
+        or workload.status.ready_replicas >= min(ready, workload.spec.replicas)
+        for key, ready in log.missing[name].items()
+    )
+
+
+def _open_outage(cluster: FaultsCluster, log: OutageLog) -> Outage:
+    """Return the current outage, starting one if there is none."""
+    last = log.outages[-1] if log.outages else None
+    if last is not None and (last.end is None or cluster.now - last.end <= RELAPSE):
+        if last.end is not None and len(last.phases) < OUTAGE_STEPS_MAX - 1:
+            _enter(last.phases, last.end, "recovered")
+        last.end = None
+        return last
+    log.counted_at, log.totals = cluster.now, _failed_totals(cluster)
+    log.outages.append(Outage(last.id + 1 if last else 1, cluster.now))
+    del log.outages[:-OUTAGES_KEPT_MAX]
+    return log.outages[-1]
+
+
+def _close(outage: Outage, now: Instant) -> None:
+    outage.end, phases = now, outage.phases
+    # The proxies' last moment of catching up belongs to the phase before it.
+    was_repaired = len(phases) > 1 and phases[-2][1] in ("replacing", "returning")
+    if was_repaired and now - phases[-1][0] <= CAUSE_AGE_MAX:
+        phases.pop()
+
+
+def _failed_totals(cluster: FaultsCluster) -> dict[str, int]:
+    state = cluster.traffic.state
+    elapsed = cluster.now - state.solved_at
+    return {
+        name: sum(route.failed.values()) + sum(route.rates.failed.values()) * elapsed
+        for name, route in state.routes.items()
+    }
+
+
+def _count(cluster: FaultsCluster, log: OutageLog, outage: Outage) -> None:
+    totals = _failed_totals(cluster)
+    for name, total in totals.items():
+        if (more := total - log.totals.get(name, 0)) > 0:
+            outage.failed[name] = outage.failed.get(name, 0) + more
+    if log.failing:
+        outage.failing_for += cluster.now - log.counted_at
+    log.counted_at, log.totals = cluster.now, totals
+
+
+def _enter(spans: list[tuple[Instant, str]], at: Instant, name: str) -> None:
+    """Start a span, unless it continues the last one. A span that took no time is dropped."""
+    if spans and spans[-1][0] == at:
+        spans.pop()
+    if not spans or spans[-1][1] != name:
+        spans.append((at, name))
+
+
+def _color(cluster: FaultsCluster, log: OutageLog) -> str:
+    state = cluster.traffic.state
+    if log.failing:
+        return "failing"
+    if not state.had_quorum:
+        return "no-quorum"
+    return "slow" if any(each.rates.slow >= FELT for each in state.routes.values()) else "healthy"
+
+
+def _phase(cluster: FaultsCluster, log: OutageLog) -> str:
+    if not cluster.traffic.state.had_quorum:
+        return "blocked"
+    if not log.missing:
+        return "failing"
+    name = next(iter(log.missing))
+    machine = cluster.machines.get(name)
+    if machine is not None and (machine.power == BOOTING or name not in log.lost):
+        return "returning"
+    phase = lost_nodes.phase_of(cluster.store, name)
+    return phase if phase in (lost_nodes.UNNOTICED, lost_nodes.WAITING) else "replacing"
+
+
+def _find_cause(cluster: FaultsCluster, route: str) -> int:
+    """Return the ledger entry that has just made a route fail, or 0."""
+    service = cluster.traffic.state.routes[route].service.rpartition("/")[2]
+    command = 0
+    for entry in reversed(cluster.ledger.entries.values()):
+        key, params = entry.reason.key, entry.reason.params
+        if entry.at < cluster.now - CAUSE_AGE_MAX:
+            break
+        if (
+            (entry.at == cluster.now and entry.id == cluster.last_fault)
+            or (entry.at == cluster.now and key == "users-fail" and entry.causes)
+            or (key == "endpoints-lost" and params["service"] == service)
+            or (key in LOADS and params["route"] == route)
+        ):
+            return entry.id
+        if key == "asked":
+            command = command or entry.id
+    return command
+
+
+def _add_action(cluster: FaultsCluster, outage: Outage, cause: int) -> None:
+    chain = cluster.ledger.chain(cause)
+    if chain and chain[-1].id not in outage.actions and len(outage.actions) < OUTAGE_STEPS_MAX:
+        outage.actions.append(chain[-1].id)
+
+
+def _ready_counts(store: Store, node: str) -> dict[str, int]:
+    pods = lost_nodes.movable_pods(store, node)
+    keys = [_workload_key(store, e) for e in pods if e.metadata.namespace not in SYSTEM_NAMESPACES]
+    return {key: each.status.ready_replicas for key in keys if (each := _get_workload(store, key))}
+
+
+def _workload_key(store: Store, pod: Pod) -> str:
+    namespace, owners = pod.metadata.namespace, pod.metadata.owner_references
+    if owners and owners[0].kind == "ReplicaSet":
+        replica_set = store.get(ReplicaSet, f"{namespace}/{owners[0].name}")
+        owners = replica_set.metadata.owner_references if replica_set is not None else ()
+    return f"{owners[0].kind}/{namespace}/{owners[0].name}" if owners else ""
+
+
+def _get_workload(store: Store, key: str) -> Deployment | StatefulSet | None:
+    kind, _, name = key.partition("/")
+    if kind == "Deployment":
+        return store.get(Deployment, name)
+    return store.get(StatefulSet, name) if kind == "StatefulSet" else None

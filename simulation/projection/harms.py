@@ -1,0 +1,216 @@
+"""Harms: the failing requests, grouped by their root cause.
+
+The traffic solver records where requests stop. This module follows each obstacle back to the pods that should
+have served them, and to the lost workers that those pods are on.
+"""
+
+from typing import NamedTuple
+
+from msgspec import to_builtins
+
+from simulation.kube.network import obstacles
+from simulation.kube.network.dns.resolver import DNS_SERVICE
+from simulation.kube.network.endpoints import ingress_pods, is_serving
+from simulation.kube.network.obstacles import Obstacle
+from simulation.kube.network.state import Route
+from simulation.kube.network.traffic.call_graph import APP_ERROR, APP_HANGS, DNS_TIMEOUT, OVERLOADED
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.pods import get_condition, is_finished, is_ready
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE
+from simulation.kube.world import World
+from simulation.machines.links import INTERNET
+from simulation.projection.deltas import Rows, Tables
+from simulation.projection.limits import HARM_PODS_MAX
+from simulation.projection.pod_state import is_running, state_of
+
+CAUSE_OF_STATE = {"start": "unready", "unready": "unready", "bad": "failing", "pend": "pending"}
+"""Why a Service has no endpoint. The pod that's closest to serving comes first."""
+
+
+class Cause(NamedTuple):
+    """Why some requests fail."""
+
+    key: str
+    """See `HarmRow` in `static/js/core/fact-rows.ts`."""
+    service: str = ""
+    """The Service at fault, which may be a dependency of the one that customers call."""
+    pods: tuple[Pod, ...] = ()
+    nodes: tuple[str, ...] = ()
+    is_only_pod: bool = False
+
+
+class HarmTables:
+    """The tables `obstacle` and `harm`, which are empty while every request is served on its first try."""
+
+    def __init__(self) -> None:
+        self._inputs: tuple[object, ...] = ()
+        self._tables: Tables = {}
+
+    def read(self, world: World, lost: Rows) -> Tables:
+        """Return both tables, searching again only if something has changed."""
+        routes = world.traffic.state.routes
+        blocked = {name: found for name, each in routes.items() if (found := _obstacles_of(each))}
+        inputs = (blocked, lost, world.store.version, world.marks.count)
+        if inputs != self._inputs:
+            rows = {
+                f"{name} {number}": to_builtins(each) | {"route": name, "pods": list(each.pods)}
+                for name, found in blocked.items()
+                for number, each in enumerate(found)
+            }
+            self._inputs = inputs
+            self._tables = {"obstacle": rows, "harm": _harm_rows(Diagnosis(world, lost), blocked)}
+        return self._tables
+
+
+def _obstacles_of(route: Route) -> tuple[Obstacle, ...]:
+    """A checkpoint from before engine 13 only has the rates."""
+    place = obstacles.SERVICE if route.service else obstacles.INGRESS
+    failed = route.rates.failed.items()
+    return route.obstacles or tuple(Obstacle(place, *each, route.service) for each in failed)
+
+
+def _harm_rows(diagnosis: "Diagnosis", blocked: dict[str, tuple[Obstacle, ...]]) -> Rows:
+    rows: Rows = {}
+    for route, found in sorted(blocked.items()):
+        for obstacle in found:
+            if obstacle.cause == obstacles.RETRIED:
+                continue
+            cause = diagnosis.explain(obstacle)
+            # Lost workers are one subject, however many apps they ran.
+            key = cause.key if cause.key == "node" else f"{cause.key} {cause.service}".strip()
+            row = rows.setdefault(
+                key,
+                {
+                    "cause": cause.key,
+                    "service": cause.service,
+                    "failed": {},
+                    "nodes": [],
+                    "pods": [],
+                    "only": True,
+                },
+            )
+            row["failed"][route] = row["failed"].get(route, 0) + obstacle.rate
+            row["nodes"] = sorted({*row["nodes"], *cause.nodes})
+            row["pods"] = sorted({*row["pods"], *map(key_of, cause.pods)})[:HARM_PODS_MAX]
+            row["only"] &= cause.is_only_pod and cause.service == row["service"]
+    return rows
+
+
+class Diagnosis:
+    """Finds the causes of obstacles at one instant."""
+
+    def __init__(self, world: World, lost: Rows) -> None:
+        self._world, self._lost = world, lost
+        self._selected: dict[str, list[Pod]] = {}
+
+    def explain(self, obstacle: Obstacle) -> Cause:
+        """Return the root cause of an obstacle."""
+        pods = [pod for key in obstacle.pods if (pod := self._world.store.get(Pod, key))]
+        if obstacle.at != obstacles.INGRESS:
+            return self._explain_service(obstacle.service, obstacle.cause, pods, ())
+        if obstacle.cause == "unreachable":
+            return self._blame_add_on("no-ingress", [pod for _, pod in ingress_pods(self._world)])
+        return self._blame_add_on("ingress", pods) if obstacle.pods else Cause(obstacle.cause)
+
+    def _explain_service(
+        self, service: str, error: str, pods: list[Pod], callers: tuple[str, ...]
+    ) -> Cause:
+        if error in (APP_ERROR, APP_HANGS):
+            return self._follow_calls(service, error, pods or self._pods_behind(service), callers)
+        if error in ("no-endpoints", OVERLOADED):
+            return self._explain_shortage(service, error)
+        if error not in ("connect-timeout", "gave-up", "refused"):
+            return Cause(error, service, tuple(pods))
+        pods = pods or [pod for pod in self._pods_behind(service) if is_ready(pod)]
+        if lost := [pod for pod in pods if self._is_down(pod)]:
+            return self._blame_nodes(service, lost)
+        if all(pod.metadata.deletion_timestamp is not None for pod in pods):
+            if not pods and callers:
+                return self._explain_shortage(service, "no-endpoints")
+            return Cause("stopping", service, tuple(pods))
+        if error != "refused" and not self._world.links.are_sound():
+            return Cause("cable", service, tuple(pods))
+        is_closed = error == "refused" and not any(is_serving(self._world, pod) for pod in pods)
+        return Cause("not-listening" if is_closed else error, service, tuple(pods))
+
+    def _explain_shortage(self, service: str, error: str) -> Cause:
+        """Explain why a Service has no endpoints, or too few."""
+        pods = self._pods_behind(service)
+        if lost := [pod for pod in pods if self._is_missing(pod)]:
+            return self._blame_nodes(service, lost)
+        if error == OVERLOADED:
+            return Cause(error, service)
+        if self._world.store.get(Service, service) is None:
+            return Cause("no-service", service)
+        states = {state_of(self._world, pod): pod for pod in pods}
+        if "ok" in states or "orphan" in states:
+            return Cause("unlisted", service)
+        for state, key in CAUSE_OF_STATE.items():
+            if state in states:
+                return Cause(key, service, (states[state],))
+        return Cause("unready" if "ghost" in states else "no-pods", service)
+
+    def _follow_calls(
+        self, service: str, error: str, pods: list[Pod], callers: tuple[str, ...]
+    ) -> Cause:
+        """Blame the dependency whose calls fail most, or else the app itself."""
+        keys = set(map(key_of, pods))
+        failures = [
+            (rate, link.service, cause)
+            for caller in self._world.traffic.state.callers.values()
+            if caller.pod in keys
+            for link in caller.links
+            for cause, rate in link.rates.failed.items()
+        ]
+        _, dependency, cause = max(failures, default=(0, "", ""))
+        if cause == DNS_TIMEOUT:
+            return self._blame_add_on("dns", self._pods_behind(DNS_SERVICE))
+        if dependency and dependency not in callers:
+            return self._explain_service(dependency, cause, [], (*callers, service))
+        return Cause(error, service, tuple(pods))
+
+    def _blame_nodes(self, service: str, pods: list[Pod]) -> Cause:
+        nodes = tuple(pod.spec.node_name for pod in pods)
+        return Cause("node", service, tuple(pods), nodes, len(self._pods_behind(service)) == 1)
+
+    def _blame_add_on(self, key: str, pods: list[Pod]) -> Cause:
+        broken = [pod for pod in pods if state_of(self._world, pod) != "ok"]
+        nodes = tuple(pod.spec.node_name for pod in pods if self._is_down(pod))
+        return Cause(key, "", tuple(broken or pods), nodes)
+
+    def _is_down(self, pod: Pod) -> bool:
+        """Return whether a pod can't respond because of its node. It survives a stopped kubelet."""
+        node = pod.spec.node_name
+        if node not in self._lost:
+            return False
+        return not is_running(self._world, pod) or not self._world.links.both_ways(INTERNET, node)
+
+    def _is_missing(self, pod: Pod) -> bool:
+        """Return whether a lost node keeps a pod from serving, and its replacement is still to come."""
+        lost = self._lost.get(pod.spec.node_name)
+        if lost is None or (is_ready(pod) and not self._is_down(pod)):
+            return False
+        if pod.metadata.deletion_timestamp is None:
+            return True
+        eviction = get_condition(pod, "DisruptionTarget")
+        return (
+            not lost["recovered"]
+            and eviction is not None
+            and eviction.reason == "DeletionByTaintManager"
+        )
+
+    def _pods_behind(self, key: str) -> list[Pod]:
+        if key not in self._selected:
+            service = self._world.store.get(Service, key)
+            selector = ((service and service.spec.selector) or {}).items()
+            pods = (
+                self._world.store.by(PODS_BY_NAMESPACE, key.partition("/")[0]) if selector else ()
+            )
+            self._selected[key] = [
+                pod
+                for _, pod in pods
+                if selector <= pod.metadata.labels.items() and not is_finished(pod)
+            ]
+        return self._selected[key]

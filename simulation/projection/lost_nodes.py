@@ -1,0 +1,74 @@
+"""The table `lost`: each machine that can't report to the control plane, and what Kubernetes is doing about it."""
+
+from simulation.kernel.units import Duration, Instant
+from simulation.kube.faults.lost_nodes import UNNOTICED, WAITING, movable_pods, phase_of
+from simulation.kube.faults.outages import has_recovered
+from simulation.kube.objects.node import Node, Taint
+from simulation.kube.rules import taints
+from simulation.kube.rules.pods import get_condition
+from simulation.kube.rules.zones import NEVER, zone_of
+from simulation.kube.world import World
+from simulation.lab.countdowns import is_monitoring_nodes
+from simulation.machines.machine import BOOTING
+from simulation.projection.deltas import Row, Rows
+from simulation.projection.dirty_set import DirtySet
+
+
+class LostTable:
+    """The rows, which read a node's pods again only when the node or its pods have changed."""
+
+    def __init__(self) -> None:
+        self._known: dict[str, tuple[str, Duration | None]] = {}
+
+    def read(self, world: World, news: DirtySet, faults: dict[str, str], nodes: Rows) -> Rows:
+        """Return a row for each fault. `nodes` is the node table, which has the controllers' timers."""
+        self._known = {
+            name: self._known[name]
+            if name in self._known and name not in news.nodes and not news.is_all
+            else (phase_of(world.store, name), _shortest_toleration(world, name, fault))
+            for name, fault in faults.items()
+        }
+        is_monitored, rows = bool(faults) and is_monitoring_nodes(world), {}
+        for name, (phase, toleration) in self._known.items():
+            row: Row = {"fault": faults[name], "phase": phase, "toleration": toleration}
+            row["recovered"] = not world.outages or has_recovered(world, world.outages, name, phase)
+            node, due, stalled = world.store.get(Node, name), None, ""
+            if node is not None and phase in (UNNOTICED, WAITING):
+                if not is_monitored:
+                    stalled = "no-controller"
+                elif phase == UNNOTICED:
+                    due = nodes[name]["judged_at"]
+                elif not (due := nodes[name]["evicts_at"]):
+                    due, stalled = _coming_eviction(world, node, toleration)
+            if faults[name] == BOOTING and due and due > world.machines[name].ready_at:
+                due = None
+            rows[name] = row | {"due": due, "stalled": stalled}
+        return rows
+
+
+def _shortest_toleration(world: World, name: str, fault: str) -> Duration | None:
+    """Return how long after the node's taint its next pod is evicted, or None if none ever is."""
+    key = taints.NOT_READY if fault == "container-runtime" else taints.UNREACHABLE
+    taint, times = Taint(key, taints.NO_EXECUTE), []
+    for pod in movable_pods(world.store, name):
+        if pod.metadata.deletion_timestamp is None:
+            matching = [each for each in pod.spec.tolerations if taints.tolerates(each, taint)]
+            times.append(taints.min_toleration_time(matching[:1]) if matching else 0)
+    return min((each for each in times if each is not None), default=None)
+
+
+def _coming_eviction(
+    world: World, node: Node, toleration: Duration | None
+) -> tuple[Instant | None, str]:
+    """Return the end of a timer that's just starting or ending, or else why a NotReady node has none."""
+    if toleration is None:
+        return None, "tolerated"
+    if added := [e.time_added or 0 for e in node.spec.taints if e.effect == taints.NO_EXECUTE]:
+        return min(added) + toleration, ""
+    zone = world.heartbeats.state.memory.zones.get(zone_of(node.metadata.labels))
+    ready = get_condition(node, "Ready")
+    if zone is not None and zone.interval == NEVER:
+        return None, "too-many"
+    if zone is None or ready is None or zone.waiting[:1] != [node.metadata.name]:
+        return None, "queued"
+    return max(ready.last_transition_time or 0, zone.token_at) + toleration, ""

@@ -1,0 +1,53 @@
+"""The one state that every picture shows for a pod. Where the API's record is out of date, reality wins."""
+
+import re
+
+from simulation.kube.api.printing.pods import pod_status
+from simulation.kube.faults.lost_nodes import CUT, fault_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.pods import is_ready
+from simulation.kube.world import World
+
+FAILS = re.compile("Err|BackOff|Failed|Evicted|OOMKilled|Invalid")
+"""What kubectl prints for a pod that's failing. It prints Unknown after a reboot, which isn't the app's fault."""
+
+
+def is_running(world: World, pod: Pod) -> bool:
+    """Return whether any of a pod's containers really runs."""
+    machine, uid = world.machines.get(pod.spec.node_name), pod.metadata.uid
+    if machine is None or not machine.is_on:
+        return False
+    return any(each.owner == uid for each in machine.processes.values())
+
+
+def state_of(world: World, pod: Pod) -> str:
+    """Return a `PodStatus` of `static/js/cluster/status.ts`."""
+    node, phase, ready = pod.spec.node_name, pod.status.phase, is_ready(pod)
+    is_deleted = pod.metadata.deletion_timestamp is not None
+    if not node:
+        return "gone" if is_deleted else "pend"
+    machine = world.machines.get(node)
+    fault = fault_of(world, machine) if machine is not None else ""
+    if fault and (fault == CUT or is_deleted or not ready) and is_running(world, pod):
+        return "orphan"
+    if is_deleted:
+        return "gone"
+    if phase == "Running" and (machine is None or not machine.is_on):
+        return "ghost"
+    if phase == "Succeeded":
+        return "done"
+    if phase == "Failed" or FAILS.search(pod_status(pod)):
+        return "bad"
+    if phase != "Running" or machine is None:
+        return "start"
+    if machine.boots > 1 and _started_before(pod, machine.since) and not is_running(world, pod):
+        return "ghost"
+    # Nothing reports a crash while the kubelet is stopped or out of touch.
+    if (fault or not world.watches.connected(node)) and not is_running(world, pod):
+        return "bad"
+    return "ok" if ready else "unready"
+
+
+def _started_before(pod: Pod, instant: int) -> bool:
+    runs = (each.state.running for each in pod.status.container_statuses)
+    return any(run is not None and (run.started_at or 0) < instant for run in runs)

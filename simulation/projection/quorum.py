@@ -1,0 +1,41 @@
+"""The quorum: which of etcd's voters reach each other, and how many more it can lose."""
+
+from itertools import combinations
+
+from simulation.kube.world import World
+from simulation.projection.deltas import Row
+
+
+def quorum_row(world: World) -> Row:
+    """Return the counts. `up` voters are running, and `connected` is the most that any one of them reaches."""
+    consensus, membership = world.consensus, world.consensus.membership()
+    voters = [name for name in consensus.state.instances if membership.is_voter(name)]
+    up = [name for name in voters if consensus.is_running(name)]
+    reaches = {name: [each for each in up if world.links.both_ways(name, each)] for name in up}
+    needed, has_quorum = len(voters) // 2 + 1, world.has_quorum()
+    return {
+        "all": len(voters),
+        "up": len(up),
+        "connected": max(map(len, reaches.values()), default=0),
+        "quorum": needed,
+        "has": has_quorum,
+        "spare": _count_spare(world, reaches, needed) if has_quorum else 0,
+        "reaches": reaches,
+    }
+
+
+def _count_spare(world: World, reaches: dict[str, list[str]], needed: int) -> int:
+    """Return how many voters can fail, whichever they are. One that bridges a cut cable may be irreplaceable."""
+    writers = {name: set(each) for name, each in reaches.items() if world.api.can_write_from(name)}
+    if all(len(each) == len(reaches) for each in writers.values()):
+        return max(0, min(len(reaches) - needed, len(writers) - 1))
+    spare = 0
+    while all(
+        any(
+            name not in lost and len(each.difference(lost)) >= needed
+            for name, each in writers.items()
+        )
+        for lost in combinations(reaches, spare + 1)
+    ):
+        spare += 1
+    return spare
