@@ -20,7 +20,7 @@ SENTENCES = {
     "chaos-cell-first-pod": "{pod} down",
     "chaos-cell-accepted": "accepted",
     "chaos-cell-needs": "needs {service}",
-    "chaos-cell-cluster": "{count} lost by cluster",
+    "chaos-cell-cluster": "{count} requests lost by cluster",
     "chaos-cell-broken": "already broken",
     "chaos-cell-not-tested": "not tested",
     "chaos-seconds": "{seconds} s",

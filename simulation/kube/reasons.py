@@ -321,7 +321,7 @@ WEB: dict[str, str] = {
 
 USERS: dict[str, str] = {
     "asked-in-vain": "{command} failed: {text}",
-    "asked": "Someone ran {command}",
+    "asked": "A command ran: {command}",
     "client-bound": "{client} bound {pod} to {node}",
     "client-changed": "{client} changed {objects}",
     "client-created": "{client} created {objects}",

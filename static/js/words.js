@@ -120,11 +120,8 @@ export function moment(instant) {
   return instant < opened ? t("before the lab opened") : t("at lab time {clock}", { clock: clock(instant) });
 }
 
-/** Return the instant of which the sentence of a reason tells, null if the clock cannot say it. */
-export function toldAt({ at, reason }) {
-  const told = reason.key === "lease-not-renewed" ? reason.params.since : at;
-  return told < opened ? null : told;
-}
+/** The clock can only show an instant after the lab opened. */
+export const wasOpenAt = (instant) => instant >= opened;
 
 const whole = new Intl.NumberFormat(locale);
 const decimal = new Intl.NumberFormat(locale, { maximumFractionDigits: 2 });

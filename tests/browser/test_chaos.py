@@ -23,7 +23,6 @@ def test_a_fix_is_compared_with_the_failure_and_what_if_goes_back(visit):
     visitor.pause()
     visitor.advance(10)
     visitor.from_fault_menu("Chaos test").click()
-    page.get_by_role("button", name="Run the chaos test").dblclick()
     row = page.locator("[data-failure='node/worker-3']")
     expect(row).to_contain_text("The only pay pod was on worker-3")
     expect(row).to_contain_text("report is a bare pod")
@@ -31,7 +30,7 @@ def test_a_fix_is_compared_with_the_failure_and_what_if_goes_back(visit):
 
     visitor.kubectl("scale deployment pay --replicas=2")
     visitor.advance(30)
-    page.get_by_role("button", name="Test again").click()
+    page.get_by_role("button", name="Test again").dblclick()
     fixed = row.get_by_role("button", name="Fixed")
     expect(fixed).to_be_visible()
     expect(page.locator("#chaos")).to_contain_text("Weaknesses of the cluster")

@@ -97,7 +97,8 @@ def test_one_click_breaks_the_home_cluster_and_leads_to_its_lab(visit: Visit) ->
 
     page.get_by_role("button", name="Power off worker-3").click()
 
-    expect(page.locator("#home-caption")).to_contain_text("report was started by hand")
+    expect(page.locator("#home-caption")).to_contain_text("The pods are back")
+    expect(page.locator("#home-cluster")).not_to_contain_text("report")
     expect(
         page.locator('[data-node]:not([data-node=worker-3]) [data-name~="pod/pay"]')
     ).to_have_count(1)
@@ -110,7 +111,7 @@ def test_leaving_the_home_page_during_its_outage_slows_the_lab_down(visit: Visit
     visitor.page.add_init_script(LONG_OUTAGE)
     page = open_home(visitor).page
     page.get_by_role("button", name="Power off worker-3").click()
-    expect(page.locator("#home-caption time")).to_be_visible()
+    expect(page.locator("#home-caption")).to_contain_text("worker-3 is off")
 
     page.get_by_role("button", name="Lab", exact=True).click()
 

@@ -336,7 +336,7 @@ test("short output is large, long output stops shrinking at the minimum, and typ
 
 const POD = {
   ns: "default", node: "worker-2", owner: "ReplicaSet/web-5d", workload: "default/Deployment/web", services: [],
-  deleting: null, ready: false, status: "ImagePullBackOff", image: "shop.io/web:2.O", ip: "", restarts: 0,
+  deleting: null, ready: false, state: "bad", status: "ImagePullBackOff", image: "shop.io/web:2.O", ip: "", restarts: 0,
 };
 
 test("an object that isn't drawn is pointed at through its owners or its pods", () => {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { describeWorker, findWorker, problems, standings } from "../../static/js/cluster/fleet.ts";
 import { colorsByMark } from "../../static/js/views/fleet/colors.ts";
 import { layOut, neighbor, workerAt } from "../../static/js/views/fleet/layout.ts";
-import { captionOf } from "../../static/js/views/stage/model/caption.ts";
+import { captionOf } from "../../static/js/views/stage/caption/caption.ts";
 import { buildTraffic } from "../../static/js/views/stage/model/traffic.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
 import { isMany } from "../../static/js/cluster/size.ts";
@@ -37,7 +37,7 @@ test("arrows lead to every worker, from one zone into the next", () => {
 
 /** A lab of so many workers, with what is told of some of them. */
 function lab(count, told = {}, more = {}) {
-  const tables = { machine: {}, node: {}, tile: {}, census: { pods: { r: count * 3 } }, ...more };
+  const tables = { machine: {}, node: {}, tile: {}, lost: {}, census: { pods: { r: count * 3 } }, ...more };
   for (let i = 1; i <= count; i += 1) {
     const name = `worker-${i}`;
     tables.machine[name] = { role: "worker", zone: "abc"[i % 3], power: "on", cut: false, ...told[name]?.machine };
@@ -60,11 +60,10 @@ test("the one broken worker among a thousand stands first", () => {
   assert.equal(describeWorker(standings(state).find(({ name }) => name === "worker-3")), "worker-3, zone a, pods failing, 2 pods: Ready 1, Failing 1");
 });
 
-test("a worker that looks for another API server is silent only once a heartbeat is missing", () => {
-  const state = lab(9, { "worker-4": { node: { heartbeat: 50_000 } } });
-  const standsAt = (now) => standings({ ...state, now: () => now }).find(({ name }) => name === "worker-4").standing;
+test("a worker that only looks for another API server isn't silent", () => {
+  const standing = (lost) => standings(lab(1, { "worker-1": { node: { heartbeat: 50_000 } } }, { lost }))[0].standing;
 
-  assert.deepEqual([standsAt(58_000), standsAt(70_000)], ["well", "silent"]);
+  assert.deepEqual([standing({}), standing({ "worker-1": { fault: "kubelet" } })], ["well", "silent"]);
 });
 
 test("how workers stand is not worked out again while nothing has changed", () => {
@@ -110,5 +109,5 @@ test("the Ingress and the Services look healthy although their pods have no rows
 test("the caption counts the Pending pods that have no rows", () => {
   const store = lab(13, {}, { census: { pods: { u: 400 } }, pod: { a: { node: "", deleting: null, phase: "Pending", unfit: true } } });
 
-  assert.equal(captionOf(store, 0).happened, "400 pods are Pending.");
+  assert.equal(captionOf(store).happened, "400 pods are Pending.");
 });

@@ -3,17 +3,16 @@ import { test } from "node:test";
 import { isAboutTime, LessonHistory } from "../../static/js/pages/lesson/picture/history.ts";
 import { History } from "../../static/js/state/history.js";
 
-function storeWith(samples, now) {
-  return { loaded: true, liveNow: () => now, history: Object.assign(new History(), { samples }) };
+function storeWith(times) {
+  return { loaded: true, history: Object.assign(new History(), { marks: times.map((at) => ({ id: at, at, level: "bad" })) }) };
 }
 
-test("a fork's timeline has its parent's outages up to the fork", () => {
-  const samples = [{ at: 10, errors: 5 }, { at: 20, errors: 0 }, { at: 30, errors: 5 }, { at: 50, errors: 0 }, { at: 60, errors: 5 }];
-  new LessonHistory({ lab: { id: "parent" }, fork: null }, storeWith(samples, 70)).save();
+test("a fork's timeline has its parent's events up to the fork", () => {
+  new LessonHistory({ lab: { id: "parent" }, fork: null }, storeWith([10, 30, 60])).save();
 
-  const fork = new LessonHistory({ lab: { id: "child" }, fork: { of: "parent", at: 40 } }, storeWith([{ at: 40, errors: 5 }], 45));
+  const fork = new LessonHistory({ lab: { id: "child" }, fork: { of: "parent", at: 40 } }, storeWith([45]));
 
-  assert.deepEqual(fork.read().outages, [[10, 20], [30, 40], [40, 45]]);
+  assert.deepEqual(fork.read().marks.map(({ at }) => at), [10, 30, 45]);
 });
 
 test("the clock only appears in a step that times something", () => {

@@ -1,8 +1,10 @@
 // The stage's scene, arrangement, wires and caption, which are all pure functions of a lab's tables.
+// These tables are written by hand, and get their facts as an older recording does. tests/narration checks real frames.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { withFacts } from "../../static/js/core/older-frames.ts";
 import { arrange } from "../../static/js/views/stage/arrangement.ts";
 import { buildScene } from "../../static/js/views/stage/model/build.ts";
 import { textAt } from "../../static/js/views/stage/model/scene.ts";
@@ -23,7 +25,7 @@ const pod = (name, node, fields = {}) => {
   return {
     name, node, app, ns: "default", workload: `default/Deployment/${app}`, owner: `ReplicaSet/${app}`, services: [`default/${app}`], phase: node ? "Running" : "Pending",
     status: "Running", ready: Boolean(node), unfit: !node, created: 0, deleting: null, cpu: 400, memory: GIB / 4, used_cpu: 0, image: `${app}:1`, labels: { app },
-    containers: [], reality: "running", ...fields,
+    containers: [], reality: node ? "running" : "none", ...fields,
   };
 };
 
@@ -43,17 +45,21 @@ function lab(pods, { cores = [2, 2, 2], dead = "" } = {}) {
   for (const each of pods) tables.pod[`default/${each.name}`] = each.node && each.node === dead ? { ...each, ghost: true, reality: "stopped" } : each;
   for (const [lane, app] of [...new Set(pods.map((each) => each.app))].entries()) {
     const endpoints = pods.filter((each) => each.app === app && each.ready).map((each) => `default/${each.name}`);
-    const live = endpoints.filter((key) => !tables.pod[key].ghost);
+    const live = endpoints.filter((key) => tables.pod[key].reality === "running");
     const wanted = pods.filter((each) => each.app === app).length;
     tables.service[`default/${app}`] = { name: app, ns: "default", selector: { app }, endpoints, lane };
     tables.workload[`default/Deployment/${app}`] = { kind: "Deployment", ns: "default", name: app, wanted, ready: endpoints.length, replicas: wanted, updated: wanted, images: [`${app}:1`] };
-    tables.route[app] = { service: `default/${app}`, rps: 60_000, ok: 0, slow: 0, failed: live.length ? {} : { "connect-timeout": 60_000 }, pods: live.map((key) => [key, 60_000 / live.length]) };
+    if (endpoints.length) tables.route[app] = { service: `default/${app}`, rps: 60_000, ok: 0, slow: 0, failed: live.length ? {} : { "connect-timeout": 60_000 }, pods: live.map((key) => [key, 60_000 / live.length]) };
   }
-  return { table: (name) => tables[name] ?? {}, selection: null, follow: "", readAt: NOW };
+  return { tables, table: (name) => tables[name] ?? {}, selection: null, follow: "", readAt: NOW };
 }
 
-const sceneOf = (store, options = {}) => buildScene({ store, setup: WHOLE_LAB, explains: true, ...options });
-const withTables = (store, tables) => ({ ...store, table: (name) => tables[name] ?? store.table(name) });
+function sceneOf(store, options = {}) {
+  const tables = withFacts(store.tables);
+  return buildScene({ store: { ...store, table: (name) => tables[name] ?? {} }, setup: WHOLE_LAB, explains: true, ...options });
+}
+
+const withTables = (store, tables) => ({ ...store, tables: { ...store.tables, ...tables }, table: (name) => tables[name] ?? store.table(name) });
 const blockOf = ({ rows, queue }, name) => [...rows.flatMap(({ blocks }) => blocks), ...queue?.blocks ?? []].find(({ key }) => key === `default/${name}`);
 const wordsOf = (lines) => lines.flat().map(({ text }) => textAt(text, NOW));
 const workloadOf = (scene, name) => scene.workloads.find(({ row }) => row.name === name);
@@ -140,9 +146,9 @@ test("the pods that a task starts with aren't new", () => {
   assert.deepEqual(blockOf(sceneOf(lab([pod("web-a", "worker-1", { created: 50_000 })])), "web-a").marks, []);
 });
 
-test("during a rollout, the old version's pods are marked", () => {
+test("during a rollout, the old version's pods show their version, and don't fade", () => {
   const scene = sceneOf(lab([pod("web-a", "worker-1", { image: "web:0" }), pod("web-b", "worker-2")]));
-  assert.deepEqual(["web-a", "web-b"].map((name) => blockOf(scene, name).marks), [["old"], []]);
+  assert.deepEqual(["web-a", "web-b"].map((name) => [blockOf(scene, name).version, ...blockOf(scene, name).marks]), [["v0"], ["v1"]]);
 });
 
 test("a pod that waits for its flight isn't called stuck", () => {
@@ -185,8 +191,7 @@ test("a recovery says what it cost, and stays finished when an app is scaled up"
   const fault = { machine: "worker-2", fault_at: 0, evicted_at: 80_000, over_at: 90_000, users: { failed: 1200 } };
   assert.match(sceneOf(withTables(store, { clocks: { fault } })).caption.happened, /1,200 requests failed in 1\smin\s30\ss/);
   web.wanted = 9;
-  // Only the latest fault has a record.
-  for (const clocks of [{ fault }, {}]) assert.equal(sceneOf(withTables(store, { clocks })).caption.happened, "web has 2 of 9 pods ready.");
+  assert.equal(sceneOf(withTables(store, { clocks: { fault } })).caption.happened, "web has 2 of 9 pods ready.");
 });
 
 test("a Service that only other pods call is never wired to the Ingress", () => {
@@ -221,13 +226,13 @@ test("a Service isn't blamed for the share of its requests that a dead ingress c
   const store = lab(SHOP);
   const route = { web: { ...store.table("route").web, failed: { "connect-timeout": 30_000 } } };
   const blamed = (ghost) => {
-    const controller = pod("controller-a", "worker-1", { ns: "ingress-nginx", system: true, ghost });
+    const controller = pod("controller-a", "worker-1", { ns: "ingress-nginx", system: true, reality: ghost ? "stopped" : "running" });
     const { customers, services, flows } = sceneOf(withTables(store, { route, pod: { ...store.table("pod"), controller } })).traffic;
     return [customers.level, services.find(({ name }) => name === "web").badge?.text, flows.some(({ outcome, row }) => outcome === "failed" && row)];
   };
 
   assert.deepEqual(blamed(true), ["bad", undefined, false]);
-  assert.deepEqual(blamed(false), ["bad", "failing", true]);
+  assert.deepEqual(blamed(false), ["bad", "failing", false]);
 });
 
 test("the Ingress retries, and a Service doesn't", () => {
@@ -255,7 +260,7 @@ test("the stage changes its shape with its room, and a large screen barely magni
 test("the caption has a headline with the cause, and what comes next", () => {
   const { happened, next, level } = sceneOf(lab(SHOP, { dead: "worker-2" })).caption;
   assert.deepEqual([happened, next, level], ["worker-2 lost power, and it ran the only pay pod.", "Kubernetes hasn’t noticed yet.", "bad"]);
-  assert.equal(sceneOf(lab([...SHOP, pod("film-a", "", { cpu: 2500 })])).caption.happened, "1 pod is Pending, because no worker has 2.5 cores unreserved.");
+  assert.equal(sceneOf(lab([...SHOP, pod("film-a", "", { cpu: 2500 })])).caption.happened, "1 pod is Pending, because no available worker has 2.5 cores unreserved.");
 });
 
 test("the caption reports an action on the control plane before pods that were already waiting", () => {
@@ -267,16 +272,9 @@ test("the caption reports an action on the control plane before pods that were a
   assert.match(after({ key: "asked", params: { command: "kubectl run film" } }), /1 pod is Pending/);
 });
 
-test("the caption covers failures that overlap", () => {
-  const caption = (store) => (({ happened, next }) => `${happened} ${next}`)(sceneOf(store).caption);
-  const blocked = plane(["down", "down", "follower"], false);
-  blocked.table("pod")["default/pay-a"] = { ...SHOP[2], ghost: true };
-  assert.match(caption(blocked), /Nothing replaces the pods on worker-2. Power on cp-1 or cp-2/);
-
-  const controller = pod("nginx-a", "worker-2", { ns: "ingress-nginx", system: true, services: [] });
-  assert.match(caption(lab([...SHOP, controller], { dead: "worker-2" })), /No ingress controller is running/);
-
-  const fault = { machine: "cp-1", fault_at: 0, evicted_at: null, over_at: NOW, users: { failed: 0 } };
+test("an older recording states an outage's cost only if it's the whole cost", () => {
+  const caption = (store) => sceneOf(store).caption.happened;
+  const fault = { machine: "worker-1", fault_at: 0, evicted_at: null, over_at: NOW, users: { failed: 0 } };
   const after = (failed) => caption(withTables(lab(SHOP), { clocks: { fault }, totals: { users: { at: NOW, failed: {}, failed_parts: failed * 1_000_000 } } }));
   assert.match(after(0), /no requests failed/);
   assert.doesNotMatch(after(500), /no requests failed/);
@@ -311,6 +309,12 @@ test("an election's beat marks the candidate and counts its votes", () => {
   const { groups: [{ members, tallies }], ballots } = sceneOf({ ...plane(["down", "candidate", "follower"]), beat }).plane;
   assert.deepEqual(members.map(({ look, timer }) => [look, timer]), [["off", undefined], ["candidate", undefined], [undefined, [0.5, 0.2]]]);
   assert.deepEqual([tallies.map(({ text }) => text), ballots], [["1 of 3 votes, needs 2"], beat.ballots]);
+});
+
+test("a paused election shows no votes before anyone has voted", () => {
+  const store = { ...plane(["down", "follower", "follower"]), selection: { kind: "Cluster", key: "" } };
+  store.table("office").etcd.lost = true;
+  assert.deepEqual(sceneOf(store).plane.groups[0].tallies.map(({ taken }) => taken), [0]);
 });
 
 test("a picture that only counts votes on changes plays no election", () => {

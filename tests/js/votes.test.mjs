@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { ballotOf, buildingsOf, changeOf, connectedVoters } from "../../static/js/views/stage/model/votes.ts";
+import { connectedVoters } from "../../static/js/cluster/quorum.ts";
+import { withFacts } from "../../static/js/core/older-frames.ts";
+import { ballotOf, buildingsOf, changeOf } from "../../static/js/views/stage/model/votes.ts";
 
 function storeOf(roles, { since = 0, ...tables } = {}) {
   const rows = (row) => Object.fromEntries(roles.map((role, index) => [`cp-${index + 1}`, row(role)]));
-  const all = { settings: { lab: { opened: 0 } }, machine: rows(() => ({ role: "control-plane", since })), member: rows((role) => ({ role, votes: true, vote: "cp-1" })), ...tables };
+  const all = withFacts({ settings: { lab: { opened: 0 } }, machine: rows(() => ({ role: "control-plane", since })), member: rows((role) => ({ role, votes: true, vote: "cp-1" })), ...tables });
   return { table: (name) => all[name] ?? {} };
 }
 
@@ -17,6 +19,16 @@ test("the buildings follow a partition, and each counts only the nodes that it r
 
   assert.deepEqual(buildingsOf(store), { isCut: true, sides: [["cp-1", "cp-3", "cp-4"], ["cp-2"]] });
   assert.deepEqual(buildingsOf(store).sides.map((side) => connectedVoters(store, side)), [["cp-1", "cp-3"], ["cp-2"]]);
+});
+
+test("the cable isn't cut while any link across it works", () => {
+  const link = Object.fromEntries(["cp-1|cp-3", "cp-1|cp-4", "cp-2|cp-3"].map((key) => [key, { cut: true }]));
+
+  assert.equal(buildingsOf(storeOf(["leader", "follower", "follower", "follower"], { link })).isCut, false);
+});
+
+test("a vote for a leader that's down belongs to the last election", () => {
+  assert.equal(ballotOf(storeOf(["down", "follower", "follower"]), "cp-2"), "");
 });
 
 test("a single node has one building", () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { because, fill, isName, many, quantity, setOpened, short, span, toldAt, within, withNames } from "../../static/js/words.js";
+import { because, fill, isName, many, quantity, setOpened, short, span, wasOpenAt, within, withNames } from "../../static/js/words.js";
 
 test("one thing and several are told apart", () => {
   assert.equal(many("{n} pod", "{n} pods", 1), "1 pod");
@@ -37,13 +37,10 @@ test("spans say hours, and a number stays with its unit", () => {
   assert.equal(because({ key: "fault-unknown", params: { file: "10 seconds" } }), "fault unknown: 10 seconds");
 });
 
-test("the time beside a cause is that of what its sentence tells, or none", () => {
+test("the clock has no time for a cause from before the lab opened", () => {
   setOpened(120_000);
-  const last = (since) => ({ at: 124_000, reason: { key: "lease-not-renewed", params: { node: "worker-3", since } } });
 
-  assert.equal(toldAt(last(121_000)), 121_000);
-  assert.equal(toldAt(last(115_000)), null);
-  assert.equal(toldAt({ at: 124_000, reason: { key: "machine-off", params: { node: "worker-3" } } }), 124_000);
+  assert.deepEqual([115_000, 120_000].map(wasOpenAt), [false, true]);
   setOpened(0);
 });
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { nodeStatus, podStatus } from "../../static/js/cluster/status.ts";
+import { nodeStatus } from "../../static/js/cluster/status.ts";
 import { demandOf, healthOf } from "../../static/js/state/demand.js";
 import { imageTag } from "../../static/js/views/stage/model/pods.ts";
 import { beatsOf, followedPod, progress, timersOf } from "../../static/js/views/stage/model/timers.ts";
@@ -17,22 +17,18 @@ test("heartbeats arrive on the node's own schedule, and end with the last one", 
 });
 
 test("the two timers run one after the other", () => {
-  const at = (node, now, fault) => timersOf(storeOf({ node: { w: { ...NODE, ...node } }, clocks: { fault } }), "w").map((timer) => [timer.stage, progress(timer, now)]);
-  assert.deepEqual(at({}, 0), [["idle", 0], ["idle", 0]]);
-  assert.deepEqual(at({ heartbeat: 0, judged_at: 60_000 }, 45_000), [["running", 0.75], ["idle", 0]]);
-  assert.deepEqual(at({ ready: "Unknown", evicts_at: 360_000 }, 210_000), [["done", 1], ["running", 0.5]]);
-  assert.deepEqual(at({ ready: "Unknown" }, 400_000, { machine: "w", evicted_at: 360_000 }), [["done", 1], ["done", 1]]);
-});
-
-test("the second timer also ends when only the cables to the control plane are cut", () => {
-  const store = storeOf({ node: { w: { ...NODE, ready: "Unknown", heartbeat: 0 } }, pod: { pay: { node: "w", deleting: 360_000 } } });
-  assert.equal(timersOf(store, "w")[1].stage, "done");
+  const at = (lost, now) => timersOf(storeOf({ node: { w: { ...NODE, heartbeat: 0 } }, lost: { w: lost } }), "w").map((timer) => [timer.stage, progress(timer, now)]);
+  assert.deepEqual(at(undefined, 0), [["idle", 0], ["idle", 0]]);
+  assert.deepEqual(at({ phase: "unnoticed", due: 60_000 }, 45_000), [["running", 0.75], ["idle", 0]]);
+  assert.deepEqual(at({ phase: "waiting", due: 360_000, toleration: 300_000 }, 210_000), [["done", 1], ["running", 0.5]]);
+  assert.deepEqual(at({ phase: "evicted" }, 400_000), [["done", 1], ["done", 1]]);
 });
 
 test("a followed pod keeps its own timer, although its neighbors wait longer", () => {
   const timer = (deleting) => {
     const store = storeOf({
       node: { dead: { ...NODE, ready: "Unknown", heartbeat: 0, evicts_at: 360_000 }, well: NODE },
+      lost: { dead: { phase: "waiting", due: 360_000 } },
       heartbeats: { "default/old": { toleration_s: 30, evicts_at: 90_000 } },
     });
     const pod = followedPod(store, [{ ns: "default", name: "old", node: "dead", deleting }, { ns: "default", name: "fresh", node: "well", deleting: null }]);
@@ -49,11 +45,7 @@ test("a worker shows its real state next to its recorded status", () => {
   };
   assert.deepEqual(words({}, { unschedulable: true }), ["cordoned", "Ready"]);
   assert.deepEqual(words({ power: "off" }), ["powered off", "listed as Ready"]);
-  assert.deepEqual(words({}, { ready: "Unknown" }, { member: { "cp-1": {} }, link: { "cp-1|w": { cut: true } } }), ["network cut", "NotReady"]);
-});
-
-test("an evicted pod on an unreachable node doesn't look stopped", () => {
-  assert.equal(podStatus({ orphan: true, deleting: 1, ready: false }, storeOf({})), "orphan");
+  assert.deepEqual(words({}, { ready: "Unknown" }, { lost: { w: { fault: "cut" } } }), ["network cut", "NotReady"]);
 });
 
 test("a registry's port isn't an image's tag", () => {

@@ -40,11 +40,7 @@ export class Viewer {
   get problem(): string {
     if (this.room.connection === "lost" || this.store?.connection === "lost")
       return t("Connection lost. Reconnecting…");
-    return this.store?.isUnheard
-      ? t(
-          "The lab isn’t responding. If its host went down, another host will take over, and no accepted changes will be lost.",
-        )
-      : "";
+    return this.store?.isUnheard ? t("ClusterLab’s server isn’t responding. Your accepted changes are saved.") : "";
   }
 
   /** Return how long to wait before a request that every screen sends. The projector goes first. */

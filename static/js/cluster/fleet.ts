@@ -8,8 +8,6 @@ import { queuedPods } from "./inventory.ts";
 import { once, workersOf } from "./size.ts";
 import { STATUS_OF_LETTER, statusWord } from "./status.ts";
 
-/** Heartbeats come every ten seconds. */
-const MISSING_MS = 12_000;
 /** More workers than this with the same trouble in a zone are listed as one. */
 const NAMED_MAX = 3;
 const LISTED_MAX = 9;
@@ -35,8 +33,6 @@ export interface WorkerStanding {
 export interface FleetProblem extends Record<"key" | "title" | "detail" | "kind" | "name", string> {
   tone: Standing | "waiting";
 }
-
-type Fleet = Tables & { now?(): number };
 
 /** The group without a name comes last. */
 function groupBy(workers: string[], nameOf: (worker: string) => string): WorkerGroup[] {
@@ -78,13 +74,12 @@ export function findWorker(workers: string[], typed: string): string | undefined
   );
 }
 
-function standingOf(machine: MachineRow, node: NodeRow | undefined, letters: string, now: number): Standing {
+function standingOf(machine: MachineRow, node: NodeRow | undefined, letters: string, isLost: boolean): Standing {
   if (machine.power === "booting") return "starting";
   if (!node) return machine.power === "off" ? "silent" : "starting";
   // A node that reports NotReady itself has usually just joined.
   if (node.ready !== "True") return node.ready === "False" ? "starting" : "lost";
-  // A worker whose API server died finds another one before it misses a heartbeat.
-  if (machine.power === "off" || machine.cut || now > (node.heartbeat ?? Infinity) + MISSING_MS) return "silent";
+  if (isLost || machine.power === "off") return "silent";
   return letters.includes("f") ? "failing" : node.unschedulable ? "cordoned" : "well";
 }
 
@@ -99,19 +94,13 @@ export function standingWord(standing: Standing): string {
   }[standing];
 }
 
-const silenceDeadlines = once((nodes: Record<string, NodeRow>) =>
-  Object.values(nodes).flatMap(({ ready, heartbeat }) =>
-    ready === "True" && heartbeat !== null ? [heartbeat + MISSING_MS] : [],
-  ),
-);
 let latest = { inputs: [] as unknown[], workers: [] as WorkerStanding[] };
 
-/** Return the health of every worker. This only follows the clock while some worker is out of touch. */
-export function standings(store: Fleet): WorkerStanding[] {
+/** Return the health of every worker. */
+export function standings(store: Tables): WorkerStanding[] {
   const [machines, nodes, tiles] = [store.table("machine"), store.table("node"), store.table("tile")];
-  const deadlines = silenceDeadlines(nodes);
-  const now = deadlines.length && store.now ? store.now() : Infinity;
-  const inputs = [machines, nodes, tiles, deadlines.filter((at) => now > at).length];
+  const lost = store.table("lost");
+  const inputs = [machines, nodes, tiles, lost];
   if (inputs.every((each, i) => each === latest.inputs[i])) return latest.workers;
   const workers = workersOf(machines).map((name) => {
     const letters = tiles[name]?.pods ?? "";
@@ -119,7 +108,7 @@ export function standings(store: Fleet): WorkerStanding[] {
       name,
       zone: machines[name].zone,
       letters,
-      standing: standingOf(machines[name], nodes[name], letters, now),
+      standing: standingOf(machines[name], nodes[name], letters, name in lost),
     };
   });
   latest = { inputs, workers };
@@ -140,7 +129,7 @@ export const describeWorker = ({ name, zone, standing, letters }: WorkerStanding
   [name, t("zone {zone}", { zone }), standingWord(standing), podsWord(letters)].join(", ");
 
 /** Return what to look at, starting with the most serious. */
-export function problems(store: Fleet): FleetProblem[] {
+export function problems(store: Tables): FleetProblem[] {
   const workers = standings(store).filter(({ standing }) => standing !== "well");
   const found = STANDINGS.slice(0, 3).flatMap((tone) =>
     zonesOf(store).flatMap(({ name: zone }): FleetProblem[] => {

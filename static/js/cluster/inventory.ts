@@ -18,10 +18,10 @@ const membersOf = once((machines: Record<string, MachineRow>) =>
 /** Return the names of the machines and the keys of the user's Services. Learners meet web first, so it comes first. */
 export function namesOf(store: Tables): Record<"members" | "workers" | "services", string[]> {
   const machines = store.table("machine");
-  const rank = (service: ServiceRow) => (service.name === "web" ? -1 : service.lane);
+  const rank = (service: ServiceRow) => (service.name === "web" ? -1 : (service.created ?? 0));
   const services = Object.entries(store.table("service"))
     .filter(([, service]) => !service.system)
-    .sort(([keyA, a], [keyB, b]) => rank(a) - rank(b) || byNumber(keyA, keyB))
+    .sort(([keyA, a], [keyB, b]) => rank(a) - rank(b) || a.lane - b.lane || byNumber(keyA, keyB))
     .map(([key]) => key);
   return { members: membersOf(machines), workers: workersOf(machines), services };
 }

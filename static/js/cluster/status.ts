@@ -1,10 +1,10 @@
-// Decides the status that every picture shows for a pod or a node.
+// The words and colors for the status of a pod or a node.
 
-import { quorumOf } from "../state/quorum.js";
+import { quorumOf } from "./quorum.ts";
 import { t } from "../words.js";
 import type { PodRow, Tables } from "../core/rows.ts";
 
-export type PodStatus = "ok" | "start" | "unready" | "pend" | "bad" | "gone" | "ghost" | "orphan" | "done";
+export type PodStatus = PodRow["state"];
 
 /** The color token of each status. */
 export const STATUS_TOKEN: Record<PodStatus, string> = {
@@ -32,29 +32,9 @@ export const STATUS_OF_LETTER: Record<string, PodStatus> = {
   u: "pend",
 };
 
-const FAILING = /Err|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown/;
-
-export function isControlPlaneDown(store: Tables): boolean {
+function isControlPlaneDown(store: Tables): boolean {
   const { all, has } = quorumOf(store);
   return all > 0 && !has;
-}
-
-/** Return a pod's status. Where the API's record is out of date, what the pod is really doing wins. */
-export function podStatus(pod: PodRow, store: Tables): PodStatus {
-  // Without a control plane, every node is out of touch, and that says nothing about this pod.
-  if (pod.ready && !pod.ghost && pod.deleting === null && isControlPlaneDown(store)) {
-    return pod.reality === "running" ? "ok" : "bad";
-  }
-  // An evicted pod keeps running on a node that never got the message.
-  if (pod.orphan) return "orphan";
-  if (pod.deleting !== null) return "gone";
-  if (pod.ghost) return "ghost";
-  if (!pod.node) return "pend";
-  if (pod.phase === "Succeeded") return "done";
-  // kubectl prints Completed for an evicted pod whose container exited with code 0.
-  if (pod.phase === "Failed" || FAILING.test(pod.status)) return "bad";
-  if (pod.ready) return "ok";
-  return pod.phase === "Running" ? "unready" : "start";
 }
 
 const WORDS: Record<PodStatus, () => string> = {
@@ -128,13 +108,8 @@ function machineFault(store: Tables, name: string): Badge | null {
   const machine = store.table("machine")[name];
   if (!machine || machine.power === "off") return { level: "bad", text: t("powered off") };
   if (machine.power === "booting") return { level: "warn", text: t("Booting") };
-  if (machine.cut || isCutFromControlPlane(store, name)) return { level: "bad", text: t("network cut") };
+  if (machine.cut || store.table("lost")[name]?.fault === "cut") return { level: "bad", text: t("network cut") };
   return machine.stopped?.length
     ? { level: "bad", text: t("{process} stopped", { process: machine.stopped.join(", ") }) }
     : null;
-}
-
-function isCutFromControlPlane(store: Tables, name: string): boolean {
-  const members = Object.keys(store.table("member"));
-  return members.length > 0 && members.every((member) => store.table("link")[[member, name].sort().join("|")]?.cut);
 }

@@ -1,7 +1,7 @@
 // Short descriptions of nodes, etcd and cables, shared by pictures and panels.
 
 import { EVERYTHING } from "../state/links.js";
-import { quorumOf } from "../state/quorum.js";
+import { quorumOf } from "./quorum.ts";
 import { between, span, t } from "../words.js";
 import type { LinkRow, MachineRow, NodeRow, Tables } from "../core/rows.ts";
 
@@ -20,8 +20,8 @@ export function roleWord(role: string): string {
 
 export function quorumSentence(store: Tables): string {
   const { has, ...counts } = quorumOf(store);
-  if (has) return t("{up}/{all} members up · quorum {quorum} · can lose {spare}", counts);
-  if (counts.up >= counts.quorum)
+  if (has) return t("{up}/{all} members up · quorum {quorum} · can lose {spare}", { ...counts, up: counts.connected });
+  if (counts.up >= counts.quorum && counts.connected < counts.quorum)
     return t("{up}/{all} members up, fewer than {quorum} connected · writes blocked", counts);
   return t("{up}/{all} members up · quorum {quorum} · writes blocked", counts);
 }

@@ -28,12 +28,11 @@ const UNSCHEDULED = {
   phase: "Pending",
   status: "Pending",
   ready: false,
-  reality: "none",
+  runs: false,
+  state: "pend",
   ip: "",
   used_cpu: 0,
-  ghost: false,
-  orphan: false,
-};
+} as const;
 
 /** A lab's whole state at one instant. */
 export interface Frame {

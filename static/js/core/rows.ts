@@ -1,6 +1,7 @@
 // The rows of a lab's tables that pictures read. simulation/projection/rows.py builds them.
 
 import type { AppRow, CallRow, NamespaceRow } from "./app-rows.ts";
+import type { FactRows } from "./fact-rows.ts";
 import type { SubjectRows } from "./subject-rows.ts";
 
 export interface PodRow {
@@ -35,12 +36,10 @@ export interface PodRow {
   image: string;
   labels: Record<string, string>;
   containers: { name: string; ready: boolean; started: number | null; restarts: number }[];
-  /** What the containers are really doing, whatever the API reports. */
-  reality: string;
-  /** Listed as running, on a machine that's off. */
-  ghost: boolean;
-  /** Running, on a machine that can't reach the control plane. */
-  orphan: boolean;
+  /** Whether any of its containers really runs, whatever the API reports. */
+  runs: boolean;
+  /** A "ghost" is listed as running on a machine that's off. An "orphan" runs on a node that can't report it. */
+  state: "ok" | "start" | "unready" | "pend" | "bad" | "gone" | "ghost" | "orphan" | "done";
 }
 
 export interface MachineRow {
@@ -91,6 +90,7 @@ export interface ServiceRow {
   endpoints?: string[];
   /** How many endpoints it has, in a lab that's too large to list them. */
   listed?: number;
+  created?: number;
   lane: number;
   system: boolean;
 }
@@ -273,7 +273,7 @@ export interface ContainerRow {
   libraries?: { name: string; required: string; found: string; is_shared: boolean }[];
 }
 
-export interface Rows extends SubjectRows {
+export interface Rows extends SubjectRows, FactRows {
   pod: PodRow;
   machine: MachineRow;
   node: NodeRow;

@@ -6,9 +6,10 @@ import { matchRule, rulesOf } from "./ingresses.js";
 /** Return each Service's requests per second: in total, by outcome and by pod. */
 export function ratesOf(state, serviceOf = (route) => route.service) {
   const found = {};
-  const sumOf = (service) => (found[service] ??= { rps: 0, ok: 0, slow: 0, failed: {}, errors: 0, pods: {} });
-  for (const route of Object.values(state.table("route"))) {
+  const sumOf = (service) => (found[service] ??= { rps: 0, ok: 0, slow: 0, failed: {}, errors: 0, pods: {}, routes: [] });
+  for (const [name, route] of Object.entries(state.table("route"))) {
     const sum = sumOf(serviceOf(route));
+    sum.routes.push(name);
     sum.rps += route.rps / 1000;
     sum.ok += route.ok / 1000;
     sum.slow += route.slow / 1000;

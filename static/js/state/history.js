@@ -81,22 +81,6 @@ export class History {
   }
 }
 
-/** Fewer failures a second than this are none. */
-const FAILS = 0.5;
-
-/** Return the times in which requests failed, each from instant to instant; the latest sample holds until now. */
-export function failures(samples, now, fate = "errors") {
-  const found = [];
-  samples.forEach((sample, i) => {
-    if (sample[fate] < FAILS) return;
-    const until = samples[i + 1]?.at ?? now;
-    const last = found.at(-1);
-    if (last?.[1] === sample.at) last[1] = until;
-    else found.push([sample.at, until]);
-  });
-  return found;
-}
-
 /** Return requests a second: answered, slow, failed by cause. */
 export function rates(tables) {
   let ok = 0;

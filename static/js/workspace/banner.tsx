@@ -22,10 +22,7 @@ function labProblem(lab: Lab): string {
       );
     return [t("Connection lost. Reconnecting…"), held].filter(Boolean).join(" ");
   }
-  if (store.isUnheard)
-    return t(
-      "The lab isn’t responding. If its host went down, another host will take over, and no accepted changes will be lost.",
-    );
+  if (store.isUnheard) return t("ClusterLab’s server isn’t responding. Your accepted changes are saved.");
   return store.commands.heldFor ? because(store.commands.heldFor) : "";
 }
 

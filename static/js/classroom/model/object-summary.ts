@@ -2,7 +2,7 @@
 
 import { problemsOf } from "../../cluster/problems.js";
 import { linkWords, roleWord, noteOf, readyWord } from "../../cluster/wording.ts";
-import { podStatus, statusWord } from "../../cluster/status.ts";
+import { statusWord } from "../../cluster/status.ts";
 import { lookOfContainer, stateWord } from "../../state/servers.js";
 import { splitKey } from "../../state/commands.js";
 import { isApiObject } from "../../core/detail.js";
@@ -41,7 +41,7 @@ const shortImage = (image: string) => image.replace(/@.*/, "").replace(/.*\//, "
 function pod(store: Store, { key }: Selection): Details {
   const row = store.table("pod")[key];
   if (!row) return null;
-  const phase = podStatus(row, store);
+  const phase = row.state;
   return {
     status: [...new Set([statusWord(phase), row.status])].join(" · "),
     tone: TONES[phase],
@@ -205,7 +205,7 @@ export function summarize(store: Store, target: Selection, explains: boolean): S
   const row = kind === "Pod" && store.table("pod")[key];
   // A problem that several pods have is listed once, for their workload.
   const shared =
-    row && ["bad", "pend"].includes(podStatus(row, store))
+    row && ["bad", "pend"].includes(row.state)
       ? Object.values(store.table("problem")).filter((each) => each.at === "workload" && each.app === row.workload)
       : [];
   const problems = [...problemsOf(store, target), ...shared];

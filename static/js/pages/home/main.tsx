@@ -6,16 +6,19 @@ import { PowerButton } from "../../cluster/power-button.tsx";
 import { keepDrawn } from "../../core/draw.ts";
 import { Lab } from "../../core/lab-client.ts";
 import { csrfToken } from "../../core/lab.ts";
-import { Live } from "../../core/signals.ts";
 import { Store } from "../../core/store.ts";
 import { Stage } from "../../views/stage/stage.tsx";
 import type { Setup } from "../../views/stage/view.ts";
 import { Viewport } from "../../views/viewport.ts";
-import { clock, t } from "../../words.js";
+import { t } from "../../words.js";
 import { stageOf } from "./outage.ts";
 
-/** A visitor knows no Kubernetes terms yet, and the page has a caption of its own. */
+/**
+ * A visitor knows no Kubernetes terms yet, and the page has a caption of its own. Lesson 7 asks how long
+ * recovery takes and whether a bare pod comes back, so this shows no clock and no bare pod.
+ */
 const SETUP: Setup = {
+  hidesBarePods: true,
   layers: [
     "workers",
     "customers",
@@ -64,7 +67,7 @@ async function powerOff(node: string): Promise<void> {
 }
 
 const currentStage = () =>
-  lab.value?.store.table("machine")[victim.value]?.power === "off" && stageOf(victim.value, preview, lab.value.store);
+  lab.value?.store.table("machine")[victim.value]?.power === "off" && stageOf(victim.value, lab.value.store);
 
 /** A speed of 0 goes back to Auto speed. */
 async function setSpeed(wanted: number): Promise<void> {
@@ -105,7 +108,15 @@ function draw(): void {
   const stage = currentStage();
   viewport.show(
     "nodes",
-    <Stage store={store} size={viewport.size} setup={SETUP} explains isRunning powerButton={powerButton} />,
+    <Stage
+      store={store}
+      size={viewport.size}
+      setup={SETUP}
+      explains
+      hidesForecasts
+      isRunning
+      powerButton={powerButton}
+    />,
   );
   render(
     <>
@@ -117,14 +128,7 @@ function draw(): void {
               ? t("Starting the lab…")
               : t("Four machines run this shop. Power one off, and see what happens."))}
       </p>
-      {stage &&
-        (stage.speed ? (
-          <time>
-            <Live draw={() => clock(store.now())} />
-          </time>
-        ) : (
-          <a href={labUrl}>{t("Continue in the free lab")}</a>
-        ))}
+      {stage && !stage.speed && <a href={labUrl}>{t("Continue in the free lab")}</a>}
     </>,
     caption,
   );

@@ -1,7 +1,6 @@
 // Follows a node failure through a lab's tables, for the home page's picture.
 
-import type { PodRow, Tables } from "../../core/rows.ts";
-import { ratesByService } from "../../views/stage/model/traffic.ts";
+import type { Tables } from "../../core/rows.ts";
 import { t } from "../../words.js";
 
 export interface Stage {
@@ -10,31 +9,25 @@ export interface Stage {
   speed: number;
 }
 
-const appPods = (tables: Tables): PodRow[] => Object.values(tables.table("pod")).filter((pod) => !pod.system);
-
-/** Return how far the cluster has come with a worker that lost power. `before` is the cluster before that. */
-export function stageOf(node: string, before: Tables, now: Tables): Stage {
-  const wanted = appPods(before).filter((pod) => pod.workload).length;
-  const elsewhere = appPods(now).filter((pod) => pod.workload && pod.node !== node);
-  if (now.table("node")[node].ready === "True")
+/** Return how far the cluster has come with a worker that lost power. */
+export function stageOf(node: string, now: Tables): Stage {
+  const lost = now.table("lost")[node];
+  if (!lost || lost.phase === "unnoticed")
     return {
       speed: 12,
       sentence: t("{node} is off, but the cluster doesn’t know yet. It’s waiting for a heartbeat.", { node }),
     };
-  if (elsewhere.length < wanted)
+  if (lost.phase === "waiting")
     return {
       speed: 60,
-      sentence: t("The cluster has noticed. It waits five minutes, in case the machine is only rebooting."),
+      sentence: t("The cluster has noticed. It waits a while, in case the machine is only rebooting."),
     };
-  const isFailing = Object.values(ratesByService(now)).some(({ errors }) => errors > 0);
-  if (isFailing || !elsewhere.every((pod) => pod.ready))
+  if (Object.values(now.table("outage")).at(-1)?.end === null)
     return { speed: 8, sentence: t("The wait is over. New pods are starting on the other machines.") };
-  const lost = appPods(before).find((pod) => pod.node === node && !pod.workload);
-  const why = t(
-    "The pods are back, because each app says how many it needs, and Kubernetes replaces any that are missing.",
-  );
   return {
     speed: 0,
-    sentence: lost ? `${why} ${t("{name} was started by hand, so it’s gone.", { name: lost.name })}` : why,
+    sentence: t(
+      "The pods are back, because each app says how many it needs, and Kubernetes replaces any that are missing.",
+    ),
   };
 }

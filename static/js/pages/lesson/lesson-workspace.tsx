@@ -74,7 +74,12 @@ export function LessonWorkspace({ player }: { player: Player }): VNode {
           <CheckBar player={player} />
         ) : (
           player.showsClock && (
-            <TimeBar {...time} status={() => paceStatus(player)} history={() => player.history.read()} />
+            <TimeBar
+              {...time}
+              hidesClock={Boolean(player.run.step.run?.from)}
+              status={() => paceStatus(player)}
+              history={() => player.history.read()}
+            />
           )
         )}
       </div>

@@ -2,6 +2,7 @@
 
 import { batch } from "@preact/signals";
 import { isElection } from "../../core/beats.ts";
+import { withFacts } from "../../core/older-frames.ts";
 import type { State } from "../../core/rows.ts";
 import { tracked } from "../../core/signals.ts";
 import { Store } from "../../core/store.ts";
@@ -26,6 +27,8 @@ export class Playback {
   @tracked accessor playing: "" | "step" | "all" = "";
   /** The tables before each chapter. */
   #starts: State[] = [];
+  /** The current frame's tables, as they were recorded. */
+  #tables: State = {};
   #timer = 0;
   /** The frame that a step ends at. */
   #stepEnd = 0;
@@ -120,7 +123,8 @@ export class Playback {
     clearTimeout(this.#timer);
     batch(() => {
       [this.index, this.frame, this.playing] = [index, frame, ""];
-      this.store.show(this.at, fold(this.#starts[index], this.chapter.frames.slice(0, frame + 1)));
+      this.#tables = fold(this.#starts[index], this.chapter.frames.slice(0, frame + 1));
+      this.store.show(this.at, withFacts(this.#tables));
     });
   }
 
@@ -141,9 +145,10 @@ export class Playback {
     const waiting = { reason: { key: "", params: {} }, since: at, due: at + gap };
     batch(() => {
       this.frame = frame;
+      this.#tables = apply(this.#tables, delta);
       store.update({
         at,
-        tables: apply(store.live, delta),
+        tables: withFacts(this.#tables),
         messages: messages[frame],
         pace: { mode: "auto", speed: 1, running_at: speed, paused: false, waiting },
       });

@@ -8,7 +8,7 @@ import type { Store } from "../../core/lab.ts";
 import { many, number, t } from "../../words.js";
 import { FontFitter } from "../font-fitter.ts";
 import { CaptionView } from "../stage/caption.tsx";
-import { captionOf } from "../stage/model/caption.ts";
+import { captionOf } from "../stage/caption/caption.ts";
 import { blockMaker } from "../stage/model/pods.ts";
 import { sum } from "../stage/model/scene.ts";
 import { buildTraffic } from "../stage/model/traffic.ts";
@@ -85,7 +85,7 @@ export function Apps({ columns = ["sources", "services", "uses"], only = [], sea
     >
       {hasCaption && (
         <CaptionView
-          caption={captionOf(store, store.readAt, !hidesForecasts)}
+          caption={captionOf(store, { foretells: !hidesForecasts })}
           onExplain={props.controls?.explainCaption}
         />
       )}

@@ -12,6 +12,7 @@ import { Cube, Icon } from "../stage/icons.tsx";
 import { type Hop, type Level, present, type Span } from "../stage/model/scene.ts";
 import { Lines, thingProps } from "../stage/parts.tsx";
 import { ServiceView } from "../stage/traffic.tsx";
+import { revealsMissing } from "../stage/view.ts";
 import { type App, isSame, trafficOf, worst } from "./arrange.ts";
 import styles from "./fronts.module.css";
 import { type AppsView, levelOf, thingOf } from "./view.ts";
@@ -79,7 +80,8 @@ function FrontView({ view, app, front }: Props): VNode {
 
 function serviceOf(view: AppsView, front: Front, level: Level): Hop {
   const { key, name, exists, endpoints, ports, headless, external_name: alias } = front.service;
-  const lack = !exists ? t("doesn’t exist") : !endpoints && !alias && t("No endpoints");
+  const isMissing = !exists && revealsMissing(view, { kind: "Service", key });
+  const lack = isMissing ? t("doesn’t exist") : !endpoints && !alias && t("No endpoints");
   const mappings = ports
     .slice(0, PORTS_MAX)
     .map(({ port, target }) => (headless && port === target ? `${port}` : `${port} → ${target}`));

@@ -101,7 +101,7 @@ function blockOf(view: AppsView, row: AppRow, pod: GroupPod): Block {
   const block = known ? view.toBlock(known) : { ...plainBlock(view, row, status), label: describePod(pod, status) };
   const isNumbered = row.kind === "StatefulSet";
   // No dark worker says why a pod is lost, so the pod names its node.
-  const namesNode = view.hasDetails || known?.ghost || ["ghost", "orphan"].includes(block.status);
+  const namesNode = view.hasDetails || pod.node in view.store.table("lost");
   return {
     ...block,
     ...thingOf(view, "Pod", key),

@@ -1,7 +1,6 @@
 // The `pod` figure: the inside of some workloads' pods, with their addresses, containers, ports and volumes.
 
 import type { ComponentChildren, VNode } from "preact";
-import { podStatus } from "../../cluster/status.ts";
 import type { PodRow, Tables } from "../../core/rows.ts";
 import { between, span, t } from "../../words.js";
 import type { SentRequest } from "./browser-tab.ts";
@@ -161,7 +160,7 @@ function ContainerCard({
   const view = useView();
   // The table lists containers only for a pod that has several.
   const state = pod?.containers?.find(({ name }) => name === spec.name) ?? pod;
-  const status = pod && podStatus(pod, view.store);
+  const status = pod && pod.state;
   const isDown = status === "bad" && !state?.ready && !state?.started;
   const movable = status === "gone" ? undefined : view.actions?.movable?.(spec.name, app);
   return (

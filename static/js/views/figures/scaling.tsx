@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { appColor } from "../../cluster/color.ts";
-import { podStatus, statusWord } from "../../cluster/status.ts";
+import { statusWord } from "../../cluster/status.ts";
 import type { Rows } from "../../core/rows.ts";
 import { namesOf } from "../../state/names.js";
 import { scalingOf } from "../../state/scaling.js";
@@ -112,7 +112,7 @@ function Load({ route, rate, isAlwaysOn }: { route: string; rate: Rows["route"];
 
 function UsageBar({ pod, metric, isFailing }: { pod: KeyedPod; metric: Metric; isFailing: boolean }): VNode {
   const { store } = useView();
-  const status = podStatus(pod, store);
+  const status = pod.state;
   const usage = status === "ok" ? metric.usageOf(pod.key, pod) : 0;
   const isOver = (usage ?? 0) > (metric.target * (1 + TOLERANCE) || BUSY_PERCENT);
   return (

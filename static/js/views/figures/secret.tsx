@@ -3,7 +3,6 @@
 import type { VNode } from "preact";
 import { kindLabel, wrappable } from "../../cluster/labels.tsx";
 import { classes } from "../../cluster/box.tsx";
-import { podStatus } from "../../cluster/status.ts";
 import type { Tables } from "../../core/rows.ts";
 import { t } from "../../words.js";
 import { Diagram, type Wire } from "./kit/diagram.tsx";
@@ -135,9 +134,8 @@ const Masked = ({ isOld }: { isOld?: boolean }): VNode => (
 );
 
 function Holder({ id, app, pods, copies }: ReturnType<typeof holderOf>): VNode {
-  const { store } = useView();
   const isOld = copies.some((each) => each.is_old);
-  const stuck = pods.find((pod) => podStatus(pod, store) === "bad");
+  const stuck = pods.find((pod) => pod.state === "bad");
   return (
     <Card names={[`pod/${app}`]} end={id} class={styles.holder} isVacant={!pods.length} level={isOld && "warn"}>
       <Row class={styles.pods}>

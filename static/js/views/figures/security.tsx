@@ -31,7 +31,7 @@ function attacksOn({ user, privileged, host_path, escalates, net_raw, read_only,
 export default function SecurityFigure({ words: [app, ...options] }: FigureProps): VNode {
   const { store } = useView();
   const pod = podsOf(store, app).at(-1);
-  const row = pod?.reality === "running" ? store.table("security")[`Pod/${pod.key}`] : undefined;
+  const row = pod?.runs ? store.table("security")[`Pod/${pod.key}`] : undefined;
   const namespace = Object.values(store.table("workload")).find((each) => each.name === app)?.ns ?? "default";
   return (
     <Stack class={styles.security}>

@@ -76,7 +76,7 @@ export default function VolumesFigure({ words: [app, ...options] }: FigureProps)
       claimsOf(pod).map(({ key }): Wire => ({
         from: pod.key,
         to: `claim ${key}`,
-        state: isServing(pod) && !pod.ghost ? "connected" : "idle",
+        state: isServing(pod) && pod.runs ? "connected" : "idle",
       })),
     ),
     ...claims.map(({ key, volume }) => ({ from: `claim ${key}`, to: `volume ${volume}` })),

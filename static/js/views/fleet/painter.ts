@@ -38,7 +38,9 @@ export function capacityFor(workers: WorkerStanding[]): number {
   return CAPACITIES.find((each) => each >= most) ?? most;
 }
 
-export const isDown = ({ standing }: WorkerStanding): boolean => standing === "lost" || standing === "silent";
+export const isLost = ({ standing }: WorkerStanding): boolean => standing === "lost" || standing === "silent";
+/** A lost worker whose pods still run only gets a red edge. */
+const isDown = (worker: WorkerStanding): boolean => isLost(worker) && !/[ro]/.test(worker.letters);
 
 /** Return the grid with the largest pods that fits in a tile. */
 function podGrid({ width, height }: Size, capacity: number, em: number) {
@@ -129,9 +131,11 @@ export class Painter {
   /** A worker that's down has a dark center and one that's cordoned a light one, so color isn't the only sign. */
   #paintSquare(worker: WorkerStanding, rect: Rect): void {
     const { standing, letters } = worker;
-    const healthy = /[st]/.test(letters) ? ink("waiting", 0.6) : ink("happy", letters.includes("r") ? 0.5 : 0.2);
+    const healthy = ink("happy", letters.includes("r") ? 0.5 : 0.2);
+    // A worker fades once its pods have been evicted, which shows the evictions go through a zone one by one.
+    if (isDown(worker) && /^[t.]+$/.test(letters)) return this.#box(rect, ink("muted", 0.5));
     this.#box(rect, standing === "well" ? healthy : ink(EDGES[standing]));
-    if (rect.height > 3 && (isDown(worker) || standing === "cordoned"))
+    if (rect.height > 3 && (isLost(worker) || standing === "cordoned"))
       this.#box(rect, ink(isDown(worker) ? "off" : "card"), 1);
   }
 

@@ -12,7 +12,7 @@ import type { View } from "../stage/view.ts";
 import { colorsByMark } from "./colors.ts";
 import styles from "./fleet.module.css";
 import { BAND_EM, layOut, type Layout, neighbor, workerAt } from "./layout.ts";
-import { capacityFor, isDown, Painter, type Surface } from "./painter.ts";
+import { capacityFor, isLost, Painter, type Surface } from "./painter.ts";
 import type { FleetState } from "./state.ts";
 
 export interface TilesProps {
@@ -62,7 +62,7 @@ export function Tiles({ view, state }: TilesProps): VNode {
   const members = useMemo(() => JSON.stringify(groups), [groups]);
   const layout = useMemo(() => surface && layOut(groups, surface, surface.em), [members, surface]);
   const [capacity, down] = useMemo(
-    () => [capacityFor(workers), new Set(workers.filter(isDown).map(({ name }) => name))] as const,
+    () => [capacityFor(workers), new Set(workers.filter(isLost).map(({ name }) => name))] as const,
     [workers],
   );
   const painter = useMemo(

@@ -124,7 +124,17 @@ function workerSteps(
   const hasDetails = rows.some(({ blocks }) => blocks.some(({ detail }) => detail));
   const mayStack = !isSized && (isGrid || most > PODS.apart || (shape === "narrow" && !hasDetails));
   const sizes = shape === "narrow" ? ["small chips", "low"] : isGrid ? ["small", "chips"] : ["", "small", "chips"];
-  return [...sizes, ...present("snug", mayStack && "stacks", (isGrid || most > PODS.named || isProjected) && "cubes")];
+  // Details gives up its name suffixes and its bars before a worker is cut off.
+  const hasUsage = rows.some(({ figures }) => figures.some(({ look }) => look === "detail"));
+  return [
+    ...sizes,
+    ...present(
+      "snug",
+      hasUsage && shape !== "narrow" && "brief",
+      mayStack && "stacks",
+      (isGrid || most > PODS.named || isProjected) && "cubes",
+    ),
+  ];
 }
 
 /** The tray shrinks first, so that the scale buttons stay under the pointer. Ballots only travel in a ring, so an election keeps it for as long as possible. */

@@ -110,6 +110,7 @@ export interface Setup {
   subject?: string;
   /** A lesson has larger badges and fewer asides, and names a stopped process only while it `explains`. */
   isLesson?: boolean;
+  hidesBarePods?: boolean;
   /** A large cluster's tiles take the workers' place. */
   isFleet?: boolean;
   /** More cards for the control plane. Only lessons load their code. */
@@ -164,6 +165,10 @@ export interface View {
   /** The node that an instructor is pointing at. */
   pointedAt?: string;
 }
+
+/** Without explanations, the picture only says that an object is missing once the learner inspects it. */
+export const revealsMissing = ({ explains, store }: Pick<View, "explains" | "store">, { kind, key }: Target): boolean =>
+  explains || (store.selection?.kind === kind && store.selection.key === key);
 
 export const has = ({ setup }: Pick<View, "setup">, ...layers: Layer[]): boolean =>
   layers.some((layer) => setup.layers.includes(layer));

@@ -24,6 +24,8 @@ interface Props {
   url: string;
   store: Store;
   mayRun: boolean;
+  /** Runs the test right away, unless there already is one. */
+  starts?: boolean;
   driver?: Driver;
   /** A test waits for the input that came before it. */
   inputs?: InputQueue;
@@ -32,7 +34,7 @@ interface Props {
   audience?: Audience;
 }
 
-export function ChaosView({ url, store, mayRun, driver, inputs, watched, onWatch, audience }: Props): VNode {
+export function ChaosView({ url, store, mayRun, starts, driver, inputs, watched, onWatch, audience }: Props): VNode {
   const { tests, error, send } = useTests(url, audience);
   const { test, failure = "", app = "", x = 0, y = 0 } = watched;
   // A scroll event can arrive between a click and its redraw.
@@ -68,6 +70,8 @@ export function ChaosView({ url, store, mayRun, driver, inputs, watched, onWatch
 
   const start = async () => inputs?.add(() => send("POST"));
   useDriver(driver, tests, start, play);
+  const isFirstRun = Boolean(starts && mayRun && tests && !current && !driver);
+  useLayoutEffect(() => void (isFirstRun && start()), [isFirstRun]);
 
   const label = !current
     ? t("Run the chaos test")

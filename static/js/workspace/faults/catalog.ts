@@ -4,7 +4,7 @@ import type { Action } from "../../cluster/action.ts";
 import { namesOf, scalableWorkloads } from "../../cluster/inventory.ts";
 import { isMany } from "../../cluster/size.ts";
 import type { MachineRow, Tables, WorkloadRow } from "../../core/rows.ts";
-import { quorumOf } from "../../state/quorum.js";
+import { connectedVoters, quorumOf } from "../../cluster/quorum.ts";
 import { listed, number, t } from "../../words.js";
 
 /** The large scenario's pool of cheap nodes. */
@@ -123,12 +123,12 @@ function leader(lab: Tables): Fault | null {
 }
 
 function quorum(lab: Tables): Fault | null {
-  const { has, all, spare } = quorumOf(lab);
+  const { has, all, connected, quorum: needed } = quorumOf(lab);
   return has && all > 1
     ? fault(
         t("Lose quorum"),
-        ...members(lab, "on")
-          .slice(0, spare + 1)
+        ...connectedVoters(lab, members(lab, "on"))
+          .slice(0, connected - needed + 1)
           .map(powerOff),
       )
     : null;

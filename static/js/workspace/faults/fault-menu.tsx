@@ -99,7 +99,10 @@ function Choices({ session }: { session: LabSession }): VNode {
       })}
       <hr />
       {!hasServers(store) && (
-        <button type="button" onClick={() => session.showOverlay({ name: "chaos" })}>
+        <button
+          type="button"
+          onClick={() => session.showOverlay({ name: "chaos", ...(!session.isPresented && { starts: true }) })}
+        >
           <Bolt />
           {t("Chaos test")}
         </button>

@@ -11,7 +11,7 @@ export function Inspector({ lab, children }: { lab: Lab; children: ComponentChil
   const { kind, key } = store.selection ?? {};
   // A pod's details are fetched as soon as its row changes, so that the cause doesn't lag behind the status.
   const pod = kind === "Pod" && store.table("pod")[key!];
-  const podState = pod && [pod.created, pod.status, pod.ready, pod.restarts, pod.reality].join();
+  const podState = pod && [pod.created, pod.status, pod.ready, pod.restarts, pod.runs, pod.state].join();
 
   useLayoutEffect(() => {
     let fetched = "";

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { appColor } from "../../cluster/color.ts";
-import { type PodStatus, describePod, nameSuffix, podStatus } from "../../cluster/status.ts";
+import { type PodStatus, describePod, nameSuffix } from "../../cluster/status.ts";
 import type { PodRow } from "../../core/rows.ts";
 import { splitKey } from "../../state/commands.js";
 import { Cube, Icon } from "../../views/stage/icons.tsx";
@@ -45,7 +45,7 @@ export function PodTiles({ keys, count = keys.length }: { keys: string[]; count?
         // A large lab's frames leave out healthy pods.
         const pod: PodRow | undefined = rows[key];
         const name = splitKey(key)[1];
-        const status = pod ? podStatus(pod, store) : "ok";
+        const status = pod ? pod.state : "ok";
         return (
           <button
             key={key}

@@ -145,6 +145,7 @@ function OverlayView({ session, overlay }: { session: LabSession; overlay: Overl
       url={labUrl("chaos")}
       store={store}
       mayRun={store.mayEver}
+      starts={overlay.starts}
       watched={overlay}
       onWatch={change}
     />

@@ -4,10 +4,11 @@ import type { VNode } from "preact";
 import { explanation, nameOf } from "../../cluster/problems.js";
 import type { Reason, Store } from "../../core/lab.ts";
 import { Live } from "../../core/signals.ts";
-import { rates } from "../../state/history.js";
+import { quorumOf } from "../../cluster/quorum.ts";
 import { isMany } from "../../cluster/size.ts";
-import { captionOf } from "../../views/stage/model/caption.ts";
-import { because, many, number, t } from "../../words.js";
+import { captionOf } from "../../views/stage/caption/caption.ts";
+import { failingRate, failingRequests } from "../../views/stage/caption/customers.ts";
+import { because, many, number, RATE_MIN, t } from "../../words.js";
 import styles from "./lab.module.css";
 import type { LabSession, Problem } from "./session.ts";
 
@@ -25,21 +26,20 @@ export function ProblemMenu({ session, explains }: { session: LabSession; explai
     .sort(([a, one], [b, other]) => one.level.localeCompare(other.level) || a.localeCompare(b));
   const outage = hasCaption ? "" : outageLabel(store, problems.length);
   // During a node's outage, the caption tells the whole story.
-  if ((!problems.length && !outage) || (hasCaption && store.clocks?.over_at === null)) return null;
-  const caption = outage && captionOf(store, store.readAt);
+  const isRecovering = Object.values(store.table("lost")).some(({ recovered }) => !recovered);
+  if ((!problems.length && !outage) || (hasCaption && isRecovering)) return null;
   return (
     <details id="problem-list" class={styles.problems} data-menu>
       <summary data-level={outage ? "bad" : hasCaption ? "" : problems[0][1].level}>
         {outage || many("{n} problem", "{n} problems", problems.length)}
       </summary>
       <ul onClick={({ currentTarget }) => currentTarget.parentElement!.removeAttribute("open")}>
-        {caption && (
+        {outage && (
           <li>
             <button type="button" onClick={() => actions.view("nodes")}>
               <b>{outage}</b>
               <span>
-                {explains && `${caption.happened} `}
-                {caption.hurt}
+                {explains ? captionOf(store).happened : failingRate(store) >= RATE_MIN && failingRequests(store).text}
               </span>
             </button>
           </li>
@@ -59,9 +59,9 @@ export function ProblemMenu({ session, explains }: { session: LabSession; explai
 
 /** The cluster can't report a lost quorum, and needs a minute to notice a dead node. The page shows both right away. */
 function outageLabel(store: Store, problemCount: number): string {
-  if (store.table("office").etcd?.writes === false) return t("No quorum");
-  const { errors } = rates(store.tables);
-  return !problemCount && errors >= 0.5 ? t("{n}/s failing", { n: number(errors) }) : "";
+  if (quorumOf(store).all && !quorumOf(store).has) return t("No quorum");
+  const errors = failingRate(store);
+  return !problemCount && errors >= RATE_MIN ? t("{n}/s failing", { n: number(errors) }) : "";
 }
 
 /** Lead with the app, because that's what the learner knows. Then name the object at fault and its symptom. */

@@ -8,6 +8,7 @@ import { phone } from "../../core/screen.ts";
 import { tracked } from "../../core/signals.ts";
 import { lasting, storage } from "../../storage.js";
 import { isMany } from "../../cluster/size.ts";
+import { captionOf } from "../../views/stage/caption/caption.ts";
 import { objectActions, timeActions } from "../actions.ts";
 import type { Driver } from "../chaos/driver.ts";
 import type { Watched } from "../chaos/report.ts";
@@ -29,7 +30,7 @@ const STORED_PANELS = {
 };
 
 export type View = "nodes" | "apps";
-export type Overlay = ({ name: "chaos" } & Watched) | ({ name: "trace" } & TraceState);
+export type Overlay = ({ name: "chaos"; starts?: boolean } & Watched) | ({ name: "trace" } & TraceState);
 
 export interface Problem {
   at: string;
@@ -87,7 +88,7 @@ export class LabSession {
       ...timeActions(lab),
       ...objectActions(lab, this.tools, (kind, key, byKey) => this.#select(kind, key, byKey)),
       view: (view: View) => this.#showView(view),
-      explainCaption: () => this.#explainLatestEvent(),
+      explainCaption: () => this.#explainCaption(),
       search: (search: string) => (store.search = search),
       follow: (follow: string) => (store.follow = follow),
       toggleSystem: () => (store.showSystem = !store.showSystem),
@@ -224,8 +225,13 @@ export class LabSession {
     });
   }
 
-  #explainLatestEvent(): void {
-    const id = latestEvent(this.lab.store);
+  #explainCaption(): void {
+    const { store } = this.lab;
+    const { subject } = captionOf(store);
+    const problem = Object.values(store.table("problem")).find(({ object }) => object === subject);
+    if (problem) return this.actions.showProblem(problem, false);
+    if (subject) return this.explain(subject);
+    const id = latestEvent(store);
     this.explain(id ? { entry: Number(id) } : null);
   }
 }

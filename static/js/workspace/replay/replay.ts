@@ -1,5 +1,6 @@
 // Plays a recorded run (simulation/scenarios/recording.py) into a store, which any picture can draw.
 
+import { withFacts } from "../../core/older-frames.ts";
 import { tracked } from "../../core/signals.ts";
 import { Store } from "../../core/store.ts";
 import { apply } from "../../state/fold.js";
@@ -74,7 +75,7 @@ export class Replay {
     this.stores.forEach((store, number) => {
       const frames = this.#frames[number];
       const { at, tables } = frames.filter((frame) => frame.at - frames[0].at <= now).at(-1)!;
-      store.show(at, tables);
+      store.show(at, withFacts(tables));
     });
     let [next, delay] = [index, 0];
     while (next < this.lastIndex && delay < FRAME_MS_MIN) delay += this.#shownMs(next++) / this.#speed;

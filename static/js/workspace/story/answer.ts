@@ -3,7 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { command, explained } from "../../cluster/terms.tsx";
 import type { Reason } from "../../core/rows.ts";
-import { because, clock, t, toldAt } from "../../words.js";
+import { because, clock, t } from "../../words.js";
 
 export interface Cause {
   id: number;
@@ -93,7 +93,7 @@ function describeCommand(entry: Cause, isCreation: boolean): string {
 
 function rootCause(entry: Cause): Sentences {
   const { key, params } = entry.reason;
-  const time = clock(toldAt(entry) ?? entry.at);
+  const time = clock(entry.at);
   if (entry.who === "you" && key === "asked")
     return [t("That goes back to you running `{command}` at {time}", commandParams(entry))];
   if (entry.who === "you" && key === "machine-off")

@@ -5,7 +5,7 @@ import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { explained } from "../../cluster/terms.tsx";
 import type { Selection, Store } from "../../core/lab.ts";
 import { Query } from "../../core/query.ts";
-import { because, t, toldAt } from "../../words.js";
+import { because, t, wasOpenAt } from "../../words.js";
 import type { ObjectActions } from "../actions.ts";
 import { shortClock } from "../time/short-clock.ts";
 import { type Answer, shortAnswer, whoDidIt } from "./answer.ts";
@@ -63,10 +63,9 @@ export function ObjectCauses({ store, actions, object }: { store: Store; actions
 function Chain({ answer: { chain, is_cut: isCut }, showsEffect }: { answer: Answer; showsEffect?: boolean }): VNode {
   const steps = chain.map((cause, i) => {
     const isRoot = !isCut && i === chain.length - 1;
-    const at = toldAt(cause);
     return (
       <li key={cause.id} data-root={isRoot || undefined}>
-        <time>{at !== null && shortClock(at)}</time>
+        <time>{wasOpenAt(cause.at) && shortClock(cause.at)}</time>
         <span>
           {i > 0 && <em>{isRoot ? t("root cause:") : t("because")} </em>}
           {explained(because(cause.reason, i > 0))} {isRoot && <small>{whoDidIt(cause)}</small>}

@@ -1,7 +1,7 @@
 // The questions that learners ask after a fault, with answers that are too long for the caption.
 
 import type { FaultRow, Tables } from "../../core/rows.ts";
-import { quorumOf } from "../../state/quorum.js";
+import { quorumOf } from "../../cluster/quorum.ts";
 import { between, span, t } from "../../words.js";
 
 type Question = [question: string, answer: string];
@@ -56,7 +56,7 @@ function aboutAftermath(store: Tables, fault: FaultRow): Question[] {
   // A large lab has a tile for each worker instead of rows for its pods.
   const isEmpty = !pods.length && !store.table("tile")[name];
   const questions: Question[] = [];
-  if (terminating.some((pod) => pod.ghost)) {
+  if (terminating.length && store.table("lost")[name]) {
     questions.push([
       t("Why are the old pods still Terminating?"),
       t(

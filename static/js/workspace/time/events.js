@@ -44,13 +44,3 @@ export function thinned(marks, x, gap) {
   }
   return kept;
 }
-
-/**
- * Return the periods in which etcd had no quorum, each as a start and an end.
- * @param {{at: number, reason?: {key: string}}[]} marks oldest first
- * @param {number} now
- */
-export function withoutQuorum(marks, now) {
-  const changes = marks.filter(({ reason }) => ["quorum-lost", "quorum-apart", "quorum-restored"].includes(reason?.key));
-  return changes.flatMap(({ at, reason }, index) => (reason.key === "quorum-restored" ? [] : [[at, changes[index + 1]?.at ?? now]]));
-}

@@ -19,16 +19,18 @@ interface Props extends Controls {
   /** Say how time passes, or why it doesn't. */
   status(): string;
   history(): History;
+  /** The step shows its own stopwatch, and a second clock would contradict it. */
+  hidesClock?: boolean;
 }
 
 /** A lab has no time until its first frame arrives. */
 export const labClock = (store: Store): string => (store.loaded ? clock(store.now()) : "--:--:--");
 
-export function TimeBar({ store, actions, status, mayPause, history }: Props): VNode {
+export function TimeBar({ store, actions, status, mayPause, history, hidesClock }: Props): VNode {
   return (
     <section id="controls" class={styles.bar} aria-label={t("Lab time")}>
       <PlayButton store={store} actions={actions} mayPause={mayPause} />
-      <span id="labclock" class={styles.clock} data-term="lab-time">
+      <span id="labclock" class={styles.clock} data-term="lab-time" hidden={hidesClock}>
         <Live draw={() => labClock(store)} />
       </span>
       <Timeline store={store} actions={actions} history={history} />

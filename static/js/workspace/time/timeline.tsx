@@ -2,8 +2,7 @@
 
 import type { VNode } from "preact";
 import type { Mark, Store } from "../../core/lab.ts";
-import { failures } from "../../state/history.js";
-import { thinned, withoutQuorum } from "./events.js";
+import { thinned } from "./events.js";
 import { because, clock, t } from "../../words.js";
 import type { TimeActions } from "../actions.ts";
 import styles from "./time.module.css";
@@ -17,7 +16,6 @@ const KEY_STEP_MS = 5_000;
 const MARK_GAP_PERCENT = 1.5;
 
 export interface History {
-  outages: number[][];
   marks: Mark[];
 }
 
@@ -42,7 +40,6 @@ export function Timeline({ store, actions, history, layer }: Props): VNode {
   const {
     past,
     settings: { opened },
-    history: { samples },
   } = store;
   const now = store.liveNow();
   // The range only grows during one look back, so the marks don't slide away from the pointer.
@@ -51,12 +48,11 @@ export function Timeline({ store, actions, history, layer }: Props): VNode {
     : Math.max(opened, Math.min(now - WINDOW_MS, store.isPast ? past.reach - BEFORE_PLAYHEAD_MS : now));
   const length = Math.max(SHORTEST_MS, now - from);
   const shown = past.place ?? now;
-  const { outages, marks }: History = history?.() ?? { outages: failures(samples, now), marks: store.history.marks };
+  const { marks }: History = history?.() ?? store.history;
+  const periods = Object.values(store.live.period ?? {}).sort((a, b) => a.at - b.at);
   const x = (at: number) => Math.round(1000 * Math.max(0, Math.min(1, (at - from) / length))) / 10;
-  const periods = (kind: string, spans: number[][]) =>
-    spans
-      .filter(([, end]) => end >= from)
-      .map(([start, end]) => <i data-period={kind} style={{ left: `${x(start)}%`, width: `${x(end) - x(start)}%` }} />);
+  const period = (kind: string, start: number, end: number) =>
+    end >= from && <i data-period={kind} style={{ left: `${x(start)}%`, width: `${x(end) - x(start)}%` }} />;
 
   function onPointer(event: PointerEvent): void {
     const slider = event.currentTarget as HTMLElement;
@@ -93,11 +89,9 @@ export function Timeline({ store, actions, history, layer }: Props): VNode {
       aria-valuenow={Math.round(shown)}
       aria-valuetext={store.isPast ? clock(shown) : t("now")}
     >
-      {periods("elapsed", [[from, now]])}
-      {periods("recorded", [[history ? from : (store.history.from ?? from), now]])}
-      {periods("slow", failures(samples, now, "slow"))}
-      {periods("no-quorum", withoutQuorum(marks, now))}
-      {periods("failing", outages)}
+      {period("elapsed", from, now)}
+      {period("recorded", periods[0]?.at ?? from, now)}
+      {periods.map(({ at, kind }, i) => kind !== "healthy" && period(kind, at, periods[i + 1]?.at ?? now))}
       {(
         thinned(
           marks.filter((mark) => mark.at >= from),

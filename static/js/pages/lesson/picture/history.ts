@@ -1,8 +1,7 @@
-// The outages and events on a lesson's timeline. Going back forks the lab, and a fork doesn't know its parent's
+// The events on a lesson's timeline. Going back forks the lab, and a fork doesn't know its parent's
 // history, so the page carries it over.
 
 import type { Mark, Store } from "../../../core/lab.ts";
-import { failures } from "../../../state/history.js";
 import { storage } from "../../../storage.js";
 import type { History } from "../../../workspace/time/timeline.tsx";
 import type { Run } from "../run.ts";
@@ -10,10 +9,7 @@ import type { RunState } from "../types.ts";
 
 const keyOf = (lab: string) => `clusterlab.timeline.${lab}`;
 
-const cutAt = ({ outages, marks }: History, end: number): History => ({
-  outages: outages.filter(([from]) => from < end).map(([from, until]) => [from, Math.min(until, end)]),
-  marks: marks.filter(({ at }) => at <= end),
-});
+const cutAt = ({ marks }: History, end: number): History => ({ marks: marks.filter(({ at }) => at <= end) });
 
 /** Return whether the step measures how long something takes, or looks back. An incident is all about its past. */
 export function isAboutTime({ lesson, step: { run, see } }: Run): boolean {
@@ -30,14 +26,13 @@ export class LessonHistory {
   ) {
     const parent = fork && storage.getItem(keyOf(fork.of));
     this.#key = keyOf(lab.id);
-    this.#inherited = fork && parent ? cutAt(JSON.parse(parent), fork.at) : { outages: [], marks: [] };
+    this.#inherited = fork && parent ? cutAt(JSON.parse(parent), fork.at) : { marks: [] };
   }
 
   read(): History {
     const { history } = this.store;
     const marks = (history.marks as Mark[]).filter(({ level }) => level !== "info");
     return {
-      outages: [...this.#inherited.outages, ...failures(history.samples, this.store.liveNow())],
       marks: [...this.#inherited.marks.filter(({ id }) => !history.seen.has(id)), ...marks].sort((a, b) => a.at - b.at),
     };
   }

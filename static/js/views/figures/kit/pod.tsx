@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { classes } from "../../../cluster/box.tsx";
 import { appColor } from "../../../cluster/color.ts";
-import { describePod, podStatus, type PodStatus } from "../../../cluster/status.ts";
+import { describePod, type PodStatus } from "../../../cluster/status.ts";
 import { t } from "../../../words.js";
 import { Cube, Icon } from "../../stage/icons.tsx";
 import stage from "../../stage/pods.module.css";
@@ -63,7 +63,7 @@ export function Tile({
 /** A healthy pod shows only its name. Wires find it by its key. */
 export function Pod({ pod, ...rest }: Partial<TileProps> & { pod: KeyedPod }): VNode {
   const { store } = useView();
-  const status = podStatus(pod, store);
+  const status = pod.state;
   const badge = {
     ok: "",
     start: t("starting"),

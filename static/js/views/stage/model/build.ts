@@ -1,7 +1,7 @@
 // Builds the scene for a view of a lab.
 
+import { captionOf } from "../caption/caption.ts";
 import { has, type Layer, type View } from "../view.ts";
-import { captionOf } from "./caption.ts";
 import { buildPlane } from "./plane.ts";
 import { blockMaker, buildQueue, findShortage } from "./pods.ts";
 import type { Scene } from "./scene.ts";
@@ -46,7 +46,7 @@ export function buildScene(given: View): Scene {
       !has(view, "caption") || view.hasCaption === false
         ? undefined
         : view.explains && !view.isQuestionOpen
-          ? captionOf(store, store.readAt, foretells, suggests)
+          ? captionOf(store, { foretells, mayAct: suggests, isLesson: setup.isLesson })
           : null,
   };
 }

@@ -2,7 +2,7 @@
 
 import { countFailures } from "../../../cluster/failures.ts";
 import { namesOf } from "../../../cluster/inventory.ts";
-import { nameSuffix, podStatus } from "../../../cluster/status.ts";
+import { nameSuffix } from "../../../cluster/status.ts";
 import type { AppRow } from "../../../core/app-rows.ts";
 import type { DrainRow, PodRow, Tables } from "../../../core/rows.ts";
 import { between, lasting, many, number, span, t } from "../../../words.js";
@@ -78,7 +78,7 @@ function controllerCard(view: View, app: AppRow): Card {
 
 function replicaSetCard(store: Tables, app: AppRow, group: AppRow["groups"][number]): Card {
   const pods = podsOf(store, app.name).filter((pod) => pod.owner === `ReplicaSet/${group.name}` && isActive(pod));
-  const failure = pods.find((pod) => podStatus(pod, store) === "bad")?.status;
+  const failure = pods.find((pod) => pod.state === "bad")?.status;
   const count = t("wants {wanted}, has {count} ready", {
     wanted: group.wanted,
     count: pods.filter((pod) => pod.ready).length,
@@ -148,7 +148,7 @@ function timerCards(view: View): Card[] {
       ? { key: "eviction", names: ["timers"], look: "vacant", lines: [[{ text: t("2. Then what?") }]] }
       : card("eviction", eviction, t("2. Wait for the node"), t("for up to {span}", { span: lasting(waitMs) }), {
           idle: t("Not counting"),
-          waiting: givesUp(span(waitMs)),
+          waiting: /^(queued)?$/.test(store.table("lost")[name]?.stalled) ? givesUp(span(waitMs)) : t("Not counting"),
           running: givesUp,
           done: t("Pods evicted"),
         }),

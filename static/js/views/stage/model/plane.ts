@@ -4,12 +4,12 @@ import { namesOf } from "../../../cluster/inventory.ts";
 import { isElection } from "../../../core/beats.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { cutBetween } from "../../../state/links.js";
-import { quorumOf } from "../../../state/quorum.js";
+import { connectedVoters, quorumOf } from "../../../cluster/quorum.ts";
 import { many, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { isRunning, memberOf, spareMember } from "./members.ts";
 import { type Card, type Group, type Plane, present, type Span, type Tally } from "./scene.ts";
-import { ballotOf, buildingsOf, type Change, changeOf, connectedVoters, sitesOf } from "./votes.ts";
+import { ballotOf, buildingsOf, type Change, changeOf, sitesOf } from "./votes.ts";
 import { isMemberName } from "./workers.ts";
 
 /** A command's error soon gives its room back. */
@@ -79,7 +79,7 @@ function verdictOf(view: View, names: string[]): Span {
 
 function titleCard(view: View): Card {
   const { store } = view;
-  const { up, all, spare } = quorumOf(store);
+  const { connected: up, all, spare } = quorumOf(store);
   const verdict = verdictOf(view, namesOf(store).members);
   const count: Span = {
     text:
@@ -200,7 +200,10 @@ function talliesOf(view: View, names: string[], change: Change | null): Tally[] 
   };
   const connected = connectedVoters(store, names).length;
   const level = view.explains && connected < quorum ? "bad" : "";
-  const ballots = has(view, "election")
+  // Without a leader, a count of the nodes that could vote would look like a majority that has voted.
+  const countsBallots =
+    has(view, "election") || (has(view, "leaders") && hasQuorum && store.table("office").etcd?.lost);
+  const ballots = countsBallots
     ? names
         .filter((name) => ballotOf(store, name) === name)
         .map((name) => [name, names.filter((each) => ballotOf(store, each) === name)] as const)
@@ -211,7 +214,10 @@ function talliesOf(view: View, names: string[], change: Change | null): Tally[] 
   // Without a majority, one round follows another, so the tally holds still.
   if (candidates.length && (connected >= quorum || has(view, "election")))
     return candidates.map(([name, voters]) => tally(voters.length, level, candidates.length > 1 ? name : ""));
-  if (has(view, "election") || (electionOf(view) && connected >= quorum && !has(view, "buildings", "count", "votes")))
+  if (
+    (countsBallots && has(view, "election", "count")) ||
+    (electionOf(view) && connected >= quorum && !has(view, "buildings", "count", "votes"))
+  )
     return [tally(0, level)];
   const voters = has(view, "buildings")
     ? []

@@ -4,7 +4,7 @@ import { appColor } from "../../../cluster/color.ts";
 import { waitingPods } from "../../../cluster/fleet.ts";
 import { isStuck, namesOf as inventory, queuedPods } from "../../../cluster/inventory.ts";
 import { selectedPods } from "../../../cluster/selected-pods.ts";
-import { describePod, nameSuffix, nodeStatus, podStatus, type PodStatus } from "../../../cluster/status.ts";
+import { describePod, nameSuffix, type PodStatus } from "../../../cluster/status.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
 import { namesOf } from "../../../state/names.js";
 import { whyNotScheduled } from "../../../state/scheduling.js";
@@ -27,15 +27,12 @@ export const imageTag = (image: string): string =>
 export const byAge = (a: PodRow, b: PodRow): number => a.created - b.created || a.name.localeCompare(b.name);
 export const isFinished = ({ phase }: PodRow): boolean => phase === "Succeeded" || phase === "Failed";
 
-/** Return whether a worker that's out of touch is only switching to another API server. */
-export const isReconnecting = (store: Tables, name: string): boolean =>
-  store.table("node")[name]?.ready === "True" && nodeStatus(store, name).real?.level !== "bad";
-
 /** Return the oldest waiting pod that no worker has room for, with the resource that's short and the largest gap. */
-export function findShortage(store: Tables): { pod: PodRow; resource: Resource; gap: number } | undefined {
-  const pods = queuedPods(store)
-    .filter(({ unfit }) => unfit)
-    .sort(byAge);
+export function findShortage(
+  store: Tables,
+  queued = queuedPods(store),
+): { pod: PodRow; resource: Resource; gap: number } | undefined {
+  const pods = queued.filter(({ unfit }) => unfit).sort(byAge);
   if (!pods.length) return undefined;
   const nodes = inventory(store)
     .workers.map((name) => store.table("node")[name])
@@ -56,8 +53,8 @@ export function shorten(name: string): string {
   return `${name.slice(0, Math.max(5, NAME_LENGTH_MAX - 1 - end.length))}…${end}`;
 }
 
-/** A dead worker already says what became of its pods, and the scheduler's tray says that a pod is passing through. */
-function statusBadge(pod: PodRow, status: PodStatus): string {
+/** A badge says what Kubernetes believes. A dead worker already says what became of its pods, and the scheduler's tray says that a pod is passing through. */
+function statusBadge(store: Tables, pod: PodRow, status: PodStatus): string {
   return {
     ok: "",
     start: t("starting"),
@@ -65,9 +62,9 @@ function statusBadge(pod: PodRow, status: PodStatus): string {
     pend: pod.unfit ? "Pending" : "",
     // Without a control plane, a crash is never reported.
     bad: pod.status === "Running" ? t("crashed") : pod.status,
-    gone: pod.ghost ? "" : "Terminating",
+    gone: store.table("lost")[pod.node] ? "" : "Terminating",
     ghost: "",
-    orphan: pod.deleting === null ? t("running") : t("evicted, still running"),
+    orphan: pod.deleting !== null ? "Terminating" : pod.ready ? "" : t("not ready"),
     done: pod.status,
   }[status];
 }
@@ -104,7 +101,8 @@ function isInFocus({ setup: { apps = [] } }: View, pod: PodRow): boolean {
   return !apps.length || apps.includes(pod.app) || apps.includes(pod.labels.app);
 }
 
-export const isLeftOut = (view: View, pod: PodRow): boolean => has(view, "alone", "basics") && !isInFocus(view, pod);
+export const isLeftOut = (view: View, pod: PodRow): boolean =>
+  (has(view, "alone", "basics") && !isInFocus(view, pod)) || (Boolean(view.setup.hidesBarePods) && !pod.owner);
 
 /** Return a function that describes pods. It first finds what they have in common. */
 export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Block {
@@ -119,13 +117,9 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
   const ambiguous = [...new Set(pods.map((pod) => pod.app))].filter((app) => namespaces(app).size > 1);
   return (pod) => {
     const key = podKey(pod);
-    const listed = podStatus(pod, store);
+    const listed = pod.state;
     const isStarting = listed === "unready" && !pod.restarts && store.readAt - pod.created < STARTUP_MS;
-    const status = isStarting
-      ? "start"
-      : listed === "orphan" && pod.ready && isReconnecting(store, pod.node)
-        ? "ok"
-        : listed;
+    const status = isStarting ? "start" : listed;
     const names: string[] = namesOf(store, "Pod", key);
     const isFocused = isInFocus(view, pod) || names.some((name) => view.light?.includes(name));
     const isNew = status === "ok" && isFocused && pod.created >= newSince;
@@ -135,7 +129,9 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
       rollingOut.has(pod.workload) || (has(view, "versions") && isFocused)
         ? shorten(imageTag(pod.image).replace(/^\d+$/, "v$&"))
         : undefined;
-    const name = isNumbered(pod) ? pod.name : pod.app.replace(/^kube-/, "");
+    const name = isNumbered(pod)
+      ? pod.name
+      : pod.app.replace(/^kube-/, "").replace(/^ingress-nginx-controller$/, "ingress");
     return {
       key,
       names,
@@ -146,13 +142,13 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
       label: [describePod(pod, listed), !pod.owner && t("no owner")].filter(Boolean).join(", "),
       color: appColor(store, pod),
       size: isFinished(pod) ? 0 : pod[resource],
-      badge: statusBadge(pod, status) || (isBusy ? busy : isNew && !version ? t("new") : undefined),
+      badge: statusBadge(store, pod, status) || (isBusy ? busy : isNew && !version ? t("new") : undefined),
       detail: isFocused ? detailOf(view, pod, resource) : undefined,
       origin: pod.workload,
       marks: present<Block["marks"][number]>(
         !isFocused && status === "ok" && "muted",
         isNew && "new",
-        isFocused && status === "ok" && isOld(pod) && "old",
+        pod.runs && status !== "ok" && "alive",
         isBusy && "busy",
         shielded.includes(key) && "shielded",
         /\bpause\b/.test(pod.image) && "placeholder",

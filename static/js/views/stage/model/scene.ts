@@ -3,6 +3,7 @@
 import type { PodStatus } from "../../../cluster/status.ts";
 import type { Ballot } from "../../../core/beats.ts";
 import type { WorkloadRow } from "../../../core/rows.ts";
+import type { Claim } from "../caption/claims.ts";
 import type { Target } from "../view.ts";
 
 export type Level = "ok" | "warn" | "bad" | "";
@@ -70,13 +71,14 @@ export interface Block extends Thing {
   origin?: string;
   /** The share that a virtual machine's own operating system takes. */
   guest?: number;
-  marks: ("new" | "old" | "busy" | "muted" | "shielded" | "placeholder" | "related" | "virtual")[];
+  marks: ("alive" | "new" | "busy" | "muted" | "shielded" | "placeholder" | "related" | "virtual")[];
 }
 
 /** A dead worker's wait for the next step toward recovery. */
 export interface Countdown {
   text: Text;
   term: string;
+  due?: number;
   /** What follows the wait. */
   then?: string;
   /** How much of the wait has passed. */
@@ -210,8 +212,10 @@ export interface Caption {
   level: Level;
   /** What happened, with its cause. */
   happened: string;
-  hurt: string;
   next: string;
+  /** The same sentences, one by one. */
+  claims: Claim[];
+  subject?: Target;
 }
 
 export interface Scene {

@@ -63,7 +63,7 @@ function kubeletTag(store: Tables, name: string, pods: PodRow[]): Tag {
   const crashed = Object.values(store.table("story"))
     .filter(({ reason }) => CRASHES.includes(reason.key))
     .map(({ subject }) => subject);
-  const restarted = pods.find((pod) => pod.reality === "running" && crashed.includes(`Pod/${podKey(pod)}`));
+  const restarted = pods.find((pod) => pod.runs && crashed.includes(`Pod/${podKey(pod)}`));
   if (stopped.includes("kubelet"))
     return { key: "kubelet", term: "kubelet", level: "bad", text: t("{process} stopped", { process: "kubelet" }) };
   if (restarted)

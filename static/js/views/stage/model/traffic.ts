@@ -2,7 +2,7 @@
 
 import { nameColor, serviceColor } from "../../../cluster/color.ts";
 import { namesOf } from "../../../cluster/inventory.ts";
-import { isMany } from "../../../cluster/size.ts";
+import type { ObstacleRow } from "../../../core/fact-rows.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { demandOf, healthOf } from "../../../state/demand.js";
 import { rulesOf } from "../../../state/ingresses.js";
@@ -18,13 +18,12 @@ export interface Rates {
   slow: number;
   failed: Record<string, number>;
   pods: Record<string, number>;
+  routes: string[];
 }
 
 export const CUSTOMERS = "customers";
 /** A lab with only a few Services shows them all, even if customers don't reach them. */
 const FEW_SERVICES = 4;
-/** These requests never get past the Ingress. */
-const LOST = ["not-found", "unreachable", "denied", "limited", "certificate", "redirects", "invalid-backend"];
 
 export const ratesByService = (store: Tables): Record<string, Rates> => demandOf(store) as Record<string, Rates>;
 
@@ -117,12 +116,6 @@ function customersOf(view: View, { rps, errors, slow }: ReturnType<typeof totalO
   };
 }
 
-/** A large lab has no rows for its healthy pods. */
-export const hasIngressController = (store: Tables): boolean =>
-  isMany(store)
-    ? Object.values(store.table("workload")).some(({ ns, ready }) => ns === "ingress-nginx" && ready > 0)
-    : Object.values(store.table("pod")).some((pod) => pod.ns === "ingress-nginx" && pod.ready && !pod.ghost);
-
 /** The ingress controller retries a request that a dead pod didn't answer. A Service never does. */
 function ingressOf(view: View, retrying?: ReturnType<typeof totalOf>): Hop {
   const { store } = view;
@@ -134,7 +127,15 @@ function ingressOf(view: View, retrying?: ReturnType<typeof totalOf>): Hop {
     rules.find(({ host }) => Object.values(store.table("route")).some((route) => route.host === host)) ?? rules[0];
   const hosts = [...new Set(rules.map(({ host }) => host))];
   const key = first?.key ?? Object.keys(store.table("ingress"))[0];
-  const hasController = hasIngressController(store);
+  const errors = Object.values(store.table("obstacle")).filter(({ at }) => at === "ingress");
+  const hasController =
+    Object.values(store.table("workload")).every(({ ns, ready }) => ns !== "ingress-nginx" || ready > 0) &&
+    !errors.some(({ cause }) => cause === "unreachable");
+  const failure: Span | undefined = !hasController
+    ? { text: t("no controller"), level: "bad", term: "no-controller" }
+    : rateOf(errors) >= RATE_MIN
+      ? { text: t("failing"), level: "bad", term: "failed" }
+      : undefined;
   const host = first
     ? first.host.replace(/^(.{15}).{2,}/, "$1…") + (hosts.length > 1 ? ` +${hosts.length - 1}` : "")
     : t("no rules");
@@ -153,8 +154,8 @@ function ingressOf(view: View, retrying?: ReturnType<typeof totalOf>): Hop {
     target: { kind: "Ingress", key },
     term: "ingress",
     label: hosts.join(", "),
-    level: hasController ? "" : "bad",
-    badge: hasController ? retried : { text: t("no controller"), level: "bad", term: "no-controller" },
+    level: failure ? "bad" : "",
+    badge: failure ?? retried,
     details: has(view, "details") || !first ? [{ text: host, look: "detail" }] : [],
   };
 }
@@ -170,8 +171,10 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
   const row = store.table("service")[key];
   const [ns, name] = key.split("/");
   const endpoints = row?.endpoints ?? [];
-  const dead = view.explains ? endpoints.filter((each) => isDead(store, each)).length : 0;
-  const lost = rates ? lostAtIngress(store, rates, endpoints) : 0;
+  const obstacles = obstaclesOf(store, key, rates);
+  const retried = obstacles.flatMap(({ cause, pods }) => (cause === "retried" ? pods : []));
+  const dead = view.explains ? endpoints.filter((each) => !store.table("pod")[each]?.runs).length : 0;
+  const lost = rateOf(obstacles.filter(({ at }) => at === "ingress"));
   const health = healthOf(rates && { ...rates, rps: rates.rps - lost, errors: rates.errors - lost });
   const problem = problemOf(view, key);
   const total = row?.listed ?? endpoints.length;
@@ -181,7 +184,7 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
       ? { text: t("failing"), level: "bad", term: "failed" }
       : !total
         ? { text: listed, level: "bad", term: "endpoint" }
-        : health.level === "warn" && !(dead && hasIngress)
+        : health.level === "warn" && !(view.explains && retried.length && hasIngress)
           ? { text: t("slow"), level: "warn" }
           : undefined;
   const code =
@@ -222,24 +225,13 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
   };
 }
 
-/** Return whether a pod is still listed as an endpoint, but can't respond. */
-function isDead(store: Tables, key: string): boolean {
-  const pod = store.table("pod")[key];
-  return Boolean(pod && (pod.ghost || pod.reality !== "running" || store.table("machine")[pod.node]?.cut));
-}
+const rateOf = (obstacles: ObstacleRow[]): number => sum(obstacles.map(({ rate }) => rate)) / 1000;
 
-/** If every pod is serving, the requests that time out went to a dead ingress controller, and never reached the Service. */
-function lostAtIngress(
-  store: Tables,
-  { failed: { "connect-timeout": rate = 0 }, pods }: Rates,
-  endpoints: string[],
-): number {
-  const isServing = rate > 0 && endpoints.length > 0 && endpoints.every((key) => pods[key] > 0);
-  return isServing &&
-    Object.entries(store.table("pod")).some(([key, { ns }]) => ns === "ingress-nginx" && isDead(store, key))
-    ? rate
-    : 0;
-}
+/** Return what stops the requests to a Service, including those that never reach it. */
+const obstaclesOf = (store: Tables, key: string, rates?: Rates): ObstacleRow[] =>
+  Object.values(store.table("obstacle")).filter(({ service, route }) =>
+    service ? service === key : rates?.routes.includes(route),
+  );
 
 function serviceFlows(store: Tables, source: string, rates: Rates | undefined, isSelected: boolean): Flow[] {
   const service = store.table("service")[source];
@@ -252,25 +244,25 @@ function serviceFlows(store: Tables, source: string, rates: Rates | undefined, i
     rate,
     row: store.table("pod")[pod]?.node,
   });
-  if (!rates?.rps) return isSelected ? endpoints.map((key) => to(key, "idle", 0)) : [];
-  const dead = endpoints.filter((key) => isDead(store, key));
+  const stopped = obstaclesOf(store, source, rates).flatMap((obstacle): Flow[] => {
+    const [{ at, cause, pods }, rate] = [obstacle, rateOf([obstacle])];
+    const outcome = cause === "retried" ? cause : "failed";
+    if (rate < RATE_MIN) return [];
+    if (at !== "pod") return [{ source, color, outcome, rate, isLost: at === "ingress" }];
+    if (service?.listed !== undefined) return [{ source, color, outcome, rate, row: "any" }];
+    return pods.map((key) => to(key, outcome, rate / pods.length));
+  });
+  if (!rates?.rps) return isSelected && !stopped.length ? endpoints.map((key) => to(key, "idle", 0)) : stopped;
+  // Protected homework isn't told where its requests fail.
+  if (rates.errors >= RATE_MIN && !Object.keys(store.table("obstacle")).length)
+    stopped.push({ source, color, outcome: "failed", rate: rates.errors });
   const served = Object.entries(rates.pods)
-    .filter(([key, rate]) => rate > 0 && !dead.includes(key))
+    .filter(([, rate]) => rate > 0)
     .map(([key, rate]) => to(key, "served", rate));
-  const failed = Object.entries(rates.failed)
-    .filter(([, rate]) => rate >= RATE_MIN)
-    .flatMap(([cause, rate]): Flow[] => {
-      const culprits = ["connect-timeout", "gave-up"].includes(cause) && dead.length ? dead : endpoints;
-      const isLost =
-        LOST.includes(cause) || (cause === "connect-timeout" && lostAtIngress(store, rates, endpoints) > 0);
-      if (isLost || !culprits.length) return [{ source, color, outcome: "failed", rate, isLost }];
-      return culprits.map((key) => to(key, "failed", rate / culprits.length));
-    });
-  const retried = served.length ? dead.map((key) => to(key, "retried", rates.rps / endpoints.length)) : [];
   // A large lab doesn't say which pods respond.
   if (service?.listed && rates.rps - rates.errors >= RATE_MIN)
     served.push({ source, color, outcome: "served", rate: rates.rps - rates.errors, row: "any" });
-  return [...served, ...retried, ...failed];
+  return [...served, ...stopped];
 }
 
 function serverFlows(store: Tables, all: Rates[]): Flow[] {

@@ -3,31 +3,17 @@
 import { namesOf } from "../../../cluster/inventory.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { cutBetween } from "../../../state/links.js";
-import { quorumOf } from "../../../state/quorum.js";
+import { connectedVoters, quorumOf } from "../../../cluster/quorum.ts";
 
 const SITES = ["a", "b", "c"];
 
-const reaches = (store: Tables, a: string, b: string): boolean => a === b || !cutBetween(store, a, b);
-
-function canVote(store: Tables, name: string): boolean {
-  const member = store.table("member")[name];
-  return Boolean(member?.votes) && member.role !== "down";
-}
-
-/** Return the largest group of running voters that one of some nodes can reach. */
-export function connectedVoters(store: Tables, names: string[]): string[] {
-  const groups = names
-    .filter((name) => canVote(store, name))
-    .map((name) => namesOf(store).members.filter((other) => canVote(store, other) && reaches(store, name, other)));
-  return groups.reduce((best, group) => (group.length > best.length ? group : best), []);
-}
-
-/** Divide the nodes between two buildings: along the partition if there is one, and otherwise in half. */
+/** Divide the nodes between two buildings: along the partition if every link across it is cut, and otherwise in half. */
 export function buildingsOf(store: Tables): { isCut: boolean; sides: string[][] } {
   const names = namesOf(store).members;
-  const near = names.filter((name) => reaches(store, names[0], name));
-  const isCut = near.length < names.length;
-  const first = isCut ? near : names.slice(0, Math.floor(names.length / 2));
+  const near = new Set(names.slice(0, 1));
+  for (const name of near) for (const other of names) if (!cutBetween(store, name, other)) near.add(other);
+  const isCut = near.size < names.length;
+  const first = isCut ? names.filter((name) => near.has(name)) : names.slice(0, Math.floor(names.length / 2));
   return { isCut, sides: [first, names.filter((name) => !first.includes(name))].filter((side) => side.length) };
 }
 
@@ -37,10 +23,10 @@ export function sitesOf(store: Tables): [string, string[]][] {
   return [...SITES, ""].map((site) => [site, namesOf(store).members.filter((name) => siteOf(name) === site)]);
 }
 
-/** Return whom a node voted for in the current election, or "". A pre-candidate has given up on that election. */
+/** Return whom a node voted for in the current election, or "". A vote for a leader that's gone is from the last one. */
 export function ballotOf(store: Tables, name: string): string {
   const member = store.table("member")[name];
-  return canVote(store, name) && member.role !== "pre-candidate" ? member.vote : "";
+  return connectedVoters(store, [name]).includes(member?.vote) && member.role !== "pre-candidate" ? member.vote : "";
 }
 
 export interface Change {

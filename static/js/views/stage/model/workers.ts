@@ -3,15 +3,15 @@
 import { namesOf, SPARE } from "../../../cluster/inventory.ts";
 import { nodeStatus, STATUS_OF_LETTER, statusWord } from "../../../cluster/status.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
-import { quorumOf } from "../../../state/quorum.js";
+import { quorumOf } from "../../../cluster/quorum.ts";
 import { isMany } from "../../../cluster/size.ts";
 import { many, number, stopwatch, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { amount, freeOf, units } from "./amounts.ts";
-import { byAge, findShortage, isLeftOut, isReconnecting } from "./pods.ts";
+import { byAge, findShortage, isLeftOut, podKey } from "./pods.ts";
 import { type Block, type Countdown, present, type Resource, type Row, type Scene, type Span } from "./scene.ts";
 import { attachedDiskTag, diskTag, tagsOf, timeLeft } from "./tags.ts";
-import { followedPod, progress, timersOf, tolerationMs, wereReplaced } from "./timers.ts";
+import { followedPod, progress, timersOf } from "./timers.ts";
 
 /** A cluster needs three zones to survive the loss of any one. With fewer, they would only be clutter, unless a disk is tied to one. */
 const ZONES_MIN = 3;
@@ -94,21 +94,21 @@ function workerRow(
   const isWithheld = !view.explains && (has(view, "symptoms") || (isLesson && machine.stopped.length > 0));
   const isHidden = machine.power === "on" && (isWithheld || (has(view, "kubelets") && machine.stopped.length > 0));
   const isUnnoticed = isHidden && isWithheld && recorded?.level !== "bad";
-  const shown = pods.filter((pod) => (!pod.system || store.showSystem) && !isLeftOut(view, pod)).map(toBlock);
+  const culprits =
+    view.explains || (isLesson && isOff) ? Object.values(store.table("harm")).flatMap((harm) => harm.pods) : [];
+  const usual = pods.filter((pod) => (!pod.system || store.showSystem) && !isLeftOut(view, pod));
+  // A system pod that causes errors comes last, so that the others stay in place.
+  const shown = [...new Set([...usual, ...pods.filter((pod) => pod.system && culprits.includes(podKey(pod)))])].map(
+    toBlock,
+  );
   const blocks = store.table("tile")[name] && !has(view, "only") ? lettersAsBlocks(store, name) : shown;
   const capacity = machine[resource];
   const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : capacity;
   const isUsable = node?.ready === "True" && look === "ok";
-  const isSilent = !node || (node.heartbeat !== null && !isReconnecting(store, name)) || machine.power !== "on";
-  const isCounting =
-    isSilent &&
-    real &&
-    recorded &&
-    view.explains &&
-    !view.isQuestionOpen &&
-    !view.hidesForecasts &&
-    has(view, "recovery");
-  const recovery = isCounting && node && node.heartbeat !== null ? recoveryOf(store, name, pods) : undefined;
+  const lost = store.table("lost")[name];
+  const isSilent = !node || Boolean(lost);
+  const foretells = view.explains && !view.isQuestionOpen && !view.hidesForecasts && has(view, "recovery");
+  const recovery = foretells && node && lost ? recoveryOf(store, name, blocks.length > 0) : undefined;
   const lacksRoom = isUsable && machine.role === "worker" && wanted > free;
   const unreserved: Span = {
     text: t("{amount} unreserved", { amount: amount(resource, Math.max(0, free), Math.floor) }),
@@ -121,7 +121,11 @@ function workerRow(
     names: [name],
     target: { kind: "Node", key: name },
     capacity,
-    blocks,
+    // The line below evicted pods stands in for their badges.
+    blocks:
+      recovery?.countdown && lost.phase === "evicted"
+        ? blocks.map((block) => ({ ...block, badge: undefined }))
+        : blocks,
     ...recovery,
     label: present(
       name,
@@ -176,35 +180,36 @@ function usageOf(store: Tables, name: string): Span[] {
 }
 
 /** Say what a silent worker is waiting for: to be marked NotReady, and then for its pods to be evicted. */
-function recoveryOf(store: Tables, name: string, pods: PodRow[]): { countdown?: Countdown; isOver?: boolean } {
-  const [detection, eviction] = timersOf(store, name);
-  const hasPods = pods.some((pod) => !pod.system) || Boolean(store.table("tile")[name]);
-  const wait = { span: stopwatch(tolerationMs(store)) };
-  if (detection.stage !== "done") {
-    const text =
-      detection.stage === "running"
-        ? (now: number) => t("NotReady in {left}", { left: timeLeft(detection.due, now) })
-        : t("Not noticed yet");
+function recoveryOf(store: Tables, name: string, hasPods: boolean): { countdown?: Countdown; isOver?: boolean } {
+  const { fault, phase, due, toleration } = store.table("lost")[name];
+  if (phase === "empty" || (phase !== "unnoticed" && !hasPods)) return { isOver: true };
+  if (phase === "evicted") {
+    // Pods that still run don't fade with their worker.
+    const isOver = fault === "off" || fault === "booting";
     return {
+      isOver,
       countdown: {
-        text,
-        term: "notready",
-        share: (now) => progress(detection, now),
-        then: hasPods ? t("evicted {span} later", wait) : undefined,
+        text: isOver ? t("These pods stay Terminating") : t("Still running, listed as Terminating"),
+        term: "evicted",
       },
     };
   }
-  if (!hasPods) return { isOver: true };
-  if (eviction.stage === "done")
-    return {
-      isOver: store.table("machine")[name].power === "off" || wereReplaced(store, name),
-      countdown: { text: t("These pods stay Terminating"), term: "evicted" },
-    };
-  const text =
-    eviction.stage === "running"
-      ? (now: number) => t("Pods evicted in {left}", { left: timeLeft(eviction.due, now) })
-      : t("Pods evicted in about {span}", wait);
-  return { countdown: { text, term: "evicted", share: (now) => progress(eviction, now), then: t("then replaced") } };
+  if (due === null) return {};
+  const timer = timersOf(store, name)[phase === "unnoticed" ? 0 : 1];
+  const share = (now: number) => progress(timer, now);
+  const countdown: Countdown =
+    phase === "unnoticed"
+      ? {
+          text: (now) => t("NotReady in {left}", { left: timeLeft(due, now) }),
+          term: "notready",
+          then: hasPods && toleration !== null ? t("evicted {span} later", { span: stopwatch(toleration) }) : undefined,
+        }
+      : {
+          text: (now) => t("Pods evicted in {left}", { left: timeLeft(due, now) }),
+          term: "evicted",
+          then: t("then replaced"),
+        };
+  return { countdown: { ...countdown, due, share } };
 }
 
 /** A large lab only reports one letter for each pod, so its pods have neither names nor sizes. */

@@ -3,13 +3,13 @@
 import { appColor } from "../../../cluster/color.ts";
 import { scalableWorkloads } from "../../../cluster/inventory.ts";
 import type { AutoscalerRow, PodRow, WorkloadRow } from "../../../core/rows.ts";
-import { quorumOf } from "../../../state/quorum.js";
+import { connectedVoters, quorumOf } from "../../../cluster/quorum.ts";
 import { many, number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { leaseHolder } from "./members.ts";
 import { isFinished } from "./pods.ts";
 import { type Card, present, type Span, type Workload } from "./scene.ts";
-import { buildingsOf, connectedVoters } from "./votes.ts";
+import { buildingsOf } from "./votes.ts";
 
 export function buildWorkloads(view: View): { heading: Span[]; workloads: Workload[]; vacancies: Card[] } {
   const {
@@ -88,9 +88,13 @@ function countsOf({ store, explains }: View, key: string, row: WorkloadRow, pods
   const [all, ready] = isLarge ? [row.replicas, row.ready] : [pods.length, listed.length];
   // A control plane with no power gives nothing away.
   const isFrozen = (explains || !quorumOf(store).up) && !quorumOf(store).has;
-  const lost = isLarge ? (store.table("census").stale?.[key] ?? 0) : listed.filter((pod) => pod.ghost).length;
+  const lost = isLarge
+    ? (store.table("census").stale?.[key] ?? 0)
+    : listed.filter((pod) => pod.state === "ghost").length;
   const stale = isFrozen ? ready : explains ? Math.min(lost, ready) : 0;
-  const old = isFrozen ? 0 : listed.filter((pod) => !(explains && pod.ghost) && !row.images.includes(pod.image)).length;
+  const old = isFrozen
+    ? 0
+    : listed.filter((pod) => !(explains && pod.state === "ghost") && !row.images.includes(pod.image)).length;
   return { all, ready, stale, old, isFrozen };
 }
 
@@ -107,7 +111,11 @@ function slotsOf({ wanted }: WorkloadRow, { all, ready, stale, old }: Counts): W
   return slots.filter(([, count]) => count > 0);
 }
 
-function statusOf(view: View, { wanted }: WorkloadRow, { ready, stale, old, isFrozen }: Counts): Span | undefined {
+function statusOf(
+  view: View,
+  { wanted, updated, ready }: WorkloadRow,
+  { stale, old, isFrozen }: Counts,
+): Span | undefined {
   const params = { ready: number(ready), wanted: number(wanted) };
   if (isFrozen)
     return has(view, "recovery")
@@ -115,7 +123,7 @@ function statusOf(view: View, { wanted }: WorkloadRow, { ready, stale, old, isFr
       : { text: t("last seen: {count}", { count: `${params.ready}/${params.wanted}` }), term: "quorum" };
   if (stale) return { text: t("thinks {ready} ready", params), level: "warn", term: "phase-ghost" };
   if (old && !has(view, "template"))
-    return { text: t("{fresh} of {wanted} updated", { ...params, fresh: ready - old }), term: "rollout" };
+    return { text: t("{fresh} of {wanted} updated", { ...params, fresh: number(updated) }), term: "rollout" };
   const level = ready >= wanted ? "" : ready ? "warn" : "bad";
   if (has(view, "replicas", "template") || (has(view, "basics") && (level || view.setup.apps?.length)))
     return {

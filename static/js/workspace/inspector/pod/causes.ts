@@ -1,30 +1,35 @@
 // The sentences that explain a pod's state. The lab works out the cause, and this module words it.
 
-import { type PodStatus, podStatus } from "../../../cluster/status.ts";
-import type { PodRow, Tables } from "../../../core/rows.ts";
+import { type PodStatus } from "../../../cluster/status.ts";
+import type { PodRow } from "../../../core/rows.ts";
 import { quantity, t } from "../../../words.js";
 import type { PodContainer, PodInside } from "./types.ts";
 
 type Explanation = [text?: string, kubeletMessage?: string];
 
-export function explainPod(tables: Tables, row?: PodRow, inside?: PodInside): Explanation {
-  const mismatch = row && fromRow(row, tables);
+export function explainPod(row?: PodRow, inside?: PodInside): Explanation {
+  const mismatch = row && fromRow(row);
   if (mismatch) return [mismatch];
   return inside ? fromCause(inside) : [];
 }
 
 /** Explain the states in which the API and the pod's machine disagree. */
-function fromRow(row: PodRow, tables: Tables): string | undefined {
+function fromRow(row: PodRow): string | undefined {
   const texts: Partial<Record<PodStatus, string>> = {
     ghost: t("This pod is a ghost. The API still lists it as running, but it’s no longer running on its node."),
-    orphan: t("This pod is running, but its node is cut off and can’t report its status."),
+    orphan:
+      row.deleting === null
+        ? t("This pod is running, but its node can’t report its status.")
+        : t("This pod is listed as Terminating, but it’s still running. The kubelet on {node} never got the message.", {
+            node: row.node,
+          }),
     gone:
       row.node &&
-      (row.ghost || row.reality === "stopped" || row.reality === "none"
+      (!row.runs
         ? t("This pod stays Terminating until the kubelet on {node} confirms that it has stopped.", { node: row.node })
         : t("This pod was told to stop. It has a grace period of {n} s to shut down.", { n: row.grace ?? 30 })),
   };
-  return texts[podStatus(row, tables)];
+  return texts[row.state];
 }
 
 function fromCause(inside: PodInside): Explanation {

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { appColor } from "../../../cluster/color.ts";
 import { problemsOf } from "../../../cluster/problems.js";
 import { commas } from "../../../cluster/sentence.tsx";
-import { podStatus, statusWord } from "../../../cluster/status.ts";
+import { statusWord } from "../../../cluster/status.ts";
 import { explained } from "../../../cluster/terms.tsx";
 import type { PodRow } from "../../../core/rows.ts";
 import { namespaceFlag, splitKey } from "../../../state/commands.js";
@@ -35,12 +35,12 @@ export function PodPanel({ kind, id }: Target): VNode {
   const { inside } = useDetail<Detail>();
   const row = store.table("pod")[id] as PodRow | undefined;
   const [ns, name] = splitKey(id);
-  const status = row ? podStatus(row, store) : "ok";
+  const status = row ? row.state : "ok";
   const { node, status: reported } = row ?? inside ?? {};
   const containers = inside?.containers ?? [];
   const main =
     containers.find(({ name }) => name === inside?.progress.container) ?? containers.find(({ role }) => role === "app");
-  const hasProcess = inside ? containers.some(isContainerRunning) : row?.reality === "running";
+  const hasProcess = inside ? containers.some(isContainerRunning) : row?.runs;
   return (
     <ResourcePanel
       kind={kind}
@@ -126,7 +126,7 @@ function Cause({ id, row, level }: { id: string; row?: PodRow; level: Level }): 
   }
   // The diagnosis above already names the cause.
   if (explains && problemsOf(store, { kind: "Pod", key: id }).length) return null;
-  const [text, message] = explainPod(store, row, inside);
+  const [text, message] = explainPod(row, inside);
   return text ? (
     <Note level={level}>
       <p>{explained(text)}</p>

@@ -1,0 +1,79 @@
+// What the engine has worked out about failures. The page words and draws these rows, and derives none of it again.
+
+/** See simulation/projection/quorum.py. */
+export interface QuorumRow {
+  all: number;
+  up: number;
+  /** The most voters that any one of them reaches, counting itself. */
+  connected: number;
+  quorum: number;
+  has: boolean;
+  /** How many more voters can fail, whichever they are. */
+  spare: number;
+  reaches: Record<string, string[] | undefined>;
+}
+
+/** A machine that can't report to the control plane. */
+export interface LostRow {
+  fault: "off" | "booting" | "cut" | "kubelet" | "container-runtime";
+  /** A node that's "waiting" is NotReady, and still has pods to evict. */
+  phase: "unnoticed" | "waiting" | "evicted" | "empty";
+  /** When it's marked NotReady, or its next pod is evicted. It's null unless that countdown is really running. */
+  due: number | null;
+  /** How long its next pod stays after the node is tainted, or null if none is ever evicted. */
+  toleration: number | null;
+  /** Why no countdown is running. */
+  stalled: "" | "no-controller" | "queued" | "too-many" | "tolerated";
+  /** Whether none of its apps' pods are missing anymore. */
+  recovered: boolean;
+}
+
+/** Where some of a route's requests fail, or where they go first if the `cause` is "retried". */
+export interface ObstacleRow {
+  route: string;
+  at: "ingress" | "service" | "pod";
+  cause: string;
+  rate: number;
+  service: string;
+  pods: string[];
+}
+
+/** The requests that fail for one root cause. */
+export interface HarmRow {
+  /**
+   * A lost "node", a dead "ingress" controller, "no-ingress", a faulty "cable" or "dns". A Service that has "no-pods", or whose pods are
+   * "unready", "failing", "pending", "unlisted", "stopping" or "not-listening". Otherwise, the requests' own error.
+   */
+  cause: string;
+  /** The Service at fault, which may be a dependency of the one that customers call. */
+  service: string;
+  /** Thousandths of a request per second, by route. */
+  failed: Record<string, number>;
+  nodes: string[];
+  pods: string[];
+  /** Whether the Service's only pod was on the lost node. */
+  only: boolean;
+}
+
+/** See simulation/kube/faults/outage_log.py. */
+export interface OutageRow {
+  start: number;
+  end: number | null;
+  actions: number[];
+  nodes: string[];
+  phases: [start: number, name: string][];
+  /** The failed requests by route. */
+  hurt: Record<string, number>;
+  failed: number;
+  failing_ms: number;
+}
+
+export interface FactRows {
+  quorum: QuorumRow;
+  lost: LostRow;
+  obstacle: ObstacleRow;
+  harm: HarmRow;
+  outage: OutageRow;
+  /** A color of the timeline, which lasts until the next one. */
+  period: { at: number; kind: "healthy" | "slow" | "no-quorum" | "failing" };
+}

@@ -1,0 +1,138 @@
+// What the caption says about pods and workloads.
+
+import { waitingPods } from "../../../cluster/fleet.ts";
+import { namesOf, queuedPods, scalableWorkloads } from "../../../cluster/inventory.ts";
+import { isMany } from "../../../cluster/size.ts";
+import { type Beat, isElection } from "../../../core/beats.ts";
+import type { PodRow, Rows, Tables, WorkloadRow } from "../../../core/rows.ts";
+import { whyNotScheduled } from "../../../state/scheduling.js";
+import { amount } from "../model/amounts.ts";
+import { findShortage, imageTag, podKey } from "../model/pods.ts";
+import { present } from "../model/scene.ts";
+import { type Claim, claim, type Report } from "./claims.ts";
+
+const ROLLOUT_NEWS_MS = 600_000;
+const NAMED_APPS_MAX = 3;
+
+const appPods = (store: Tables): PodRow[] =>
+  Object.values(store.table("pod")).filter((pod) => !pod.system && pod.deleting === null);
+const workloads = (store: Tables): WorkloadRow[] => Object.values(store.table("workload")).filter((row) => !row.system);
+
+export function newPods(store: Tables & { beat?: Beat | null }): Claim[] {
+  const isQueued = queuedPods(store).some(({ unfit }) => !unfit);
+  if (isQueued && whyNotScheduled(store)) return [claim("no-scheduler")];
+  if (isQueued || (store.beat && !isElection(store.beat))) return [claim("scheduling")];
+  const isStarting = store.table("census").pods?.s || appPods(store).some(({ state }) => /start|unready/.test(state));
+  return isStarting ? [claim("starting")] : [];
+}
+
+/** Report what's wrong with an app, although no customer notices. */
+export function trouble(store: Tables): Report | undefined {
+  const pod = appPods(store).find(
+    ({ state, phase, status }) => state === "bad" && phase !== "Failed" && status !== "Running",
+  );
+  // The Pending pods speak for themselves, and they're fresher than the scheduler's last verdict.
+  const problem = Object.values(store.table("problem")).find(
+    ({ level, object, symptom }) => level === "bad" && object.kind !== "Node" && symptom.params.status !== "Pending",
+  );
+  return (
+    (pod && failingPod(store, pod)) ?? pendingPods(store, queuedPods(store)) ?? (problem && problemReport(problem))
+  );
+}
+
+export const problemReport = ({ reason, service, object }: Rows["problem"]): Report => ({
+  level: "warn",
+  happened: [claim("problem", { reason, service })],
+  subject: object,
+});
+
+export function pendingPods(store: Tables, queued: PodRow[]): Report | undefined {
+  const blocked = whyNotScheduled(store);
+  const pods = queued.filter((pod) => pod.unfit || blocked);
+  if (!pods.length) return undefined;
+  const n = (blocked ? waitingPods(store) : store.table("census").pods?.u) || pods.length;
+  const shortage = findShortage(store, pods);
+  const report = { level: "warn" as const, subject: { kind: "Pod", key: podKey(shortage?.pod ?? pods[0]) } };
+  if (blocked || !shortage)
+    return {
+      ...report,
+      happened: [claim("pending", { n })],
+      next: [claim(blocked ? "no-scheduler" : "select-pending")],
+    };
+  const { pod, resource } = shortage;
+  const [{ workers }, machines] = [namesOf(store), store.table("machine")];
+  const off = workers.find((name) => machines[name].power === "off");
+  const cordoned = workers.find((name) => store.table("node")[name]?.unschedulable && !store.table("lost")[name]);
+  const [advice] = present(
+    workers.every((name) => machines[name][resource] < pod[resource]) && claim("too-big"),
+    workers.some((name) => machines[name].power === "booting") && claim("worker-booting"),
+    cordoned && claim("uncordon", { name: cordoned }),
+    off && claim("power-on-worker", { name: off }),
+    claim("add-worker"),
+  );
+  return { ...report, happened: [claim("no-room", { n, amount: amount(resource, pod[resource]) })], next: [advice] };
+}
+
+export function failingPod(store: Tables, pod: PodRow): Report {
+  const [workload, { app: name, image, status }] = [store.table("workload")[pod.workload], pod];
+  const isRollout = workload && workload.replicas > workload.updated && workload.images.includes(image);
+  return {
+    level: "warn",
+    subject: { kind: "Pod", key: podKey(pod) },
+    happened: [/Image/.test(status) ? claim("pull-fails", { name, image }) : claim("keeps-failing", { name, status })],
+    next: present(isRollout ? claim("old-pods-stay") : !store.table("lost")[pod.node] && claim("kubelet-retries")),
+  };
+}
+
+/** Report a rollout, or a workload that's short of pods. */
+export function change(store: Tables): Report | undefined {
+  const rolling = workloads(store).find(({ replicas, updated }) => replicas > updated);
+  if (rolling) return rollout(store, rolling);
+  const short = workloads(store).find(({ ready, wanted }) => ready < wanted);
+  const happened = short && [claim("pods-ready", { name: short.name, n: short.ready, all: short.wanted })];
+  return happened && { level: "", happened, next: newPods(store) };
+}
+
+function rollout(store: Tables, { ns, kind, name, images, stuck, replicas, updated }: WorkloadRow): Report {
+  if (stuck)
+    return { level: "warn", happened: [claim("rollout-stuck", { name })], subject: { kind, key: `${ns}/${name}` } };
+  const old = appPods(store).find((pod) => pod.workload === `${ns}/${kind}/${name}` && !images.includes(pod.image));
+  const happened = old
+    ? claim("new-version", { name, old: imageTag(old.image), version: imageTag(images[0]) })
+    : claim("rolling-out", { name, old: replicas - updated });
+  return { level: "", happened: [happened], next: [claim("old-pods-wait")] };
+}
+
+/** It stays news until the next command or failure. */
+export function finishedRollout(store: Tables, now: number): Report | undefined {
+  const story = Object.values(store.table("story"));
+  const latest = story.findLast(({ reason, action }) => action || reason.key === "rollout-finished");
+  const since = Math.max(store.table("settings").lab.opened, now - ROLLOUT_NEWS_MS);
+  const row =
+    latest?.reason.key === "rollout-finished" &&
+    latest.at > since &&
+    workloads(store).find(({ name }) => name === latest.reason.params.deployment);
+  if (!row) return undefined;
+  const { name } = row;
+  const hasReplaced = story.some(
+    ({ at, reason }) =>
+      at > since && reason.key === "replicaset-deletes" && reason.params.replicaset.startsWith(`${name}-`),
+  );
+  const happened = hasReplaced
+    ? claim("rolled-out", { name, version: imageTag(row.images[0]) })
+    : claim("running-in", { name, n: row.ready });
+  return { level: "ok", happened: [happened] };
+}
+
+export function calm(store: Tables, mayAct: boolean): Report {
+  const rows = scalableWorkloads(store).filter(([, { ready }]) => ready);
+  const pods = appPods(store).filter(({ ready }) => ready);
+  const tiles = Object.values(store.table("tile")).filter((tile) => tile.pods.includes("r"));
+  if (!pods.length && !tiles.length) return { level: "", happened: [claim("no-apps")] };
+  const hosts = new Set(pods.filter((pod) => rows.some(([key]) => key === pod.workload)).map(({ node }) => node));
+  const [n, names] = [tiles.length || hosts.size, rows.map(([, { name }]) => name)];
+  const happened =
+    n && names.length && names.length <= NAMED_APPS_MAX ? claim("workers-run", { n, names }) : claim("healthy");
+  const next = isMany(store) ? mayAct && claim("select-worker") : claim(mayAct ? "try-power-off" : "cubes");
+  return { level: "", happened: [happened], next: present(next), otherwise: [] };
+}

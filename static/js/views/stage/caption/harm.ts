@@ -1,0 +1,88 @@
+// The caption while requests fail: the engine's worst harm, its cause, and what comes next.
+
+import { quorumOf } from "../../../cluster/quorum.ts";
+import type { HarmRow } from "../../../core/fact-rows.ts";
+import type { Tables } from "../../../core/rows.ts";
+import { RATE_MIN } from "../../../words.js";
+import { percent } from "../model/traffic.ts";
+import { failingPod, newPods, pendingPods, problemReport } from "./apps.ts";
+import { claim, type Report } from "./claims.ts";
+import { failingRate, failingRequests, nameOf, perSecond } from "./customers.ts";
+import { wayToQuorum } from "./plane.ts";
+import { describeLoss, reactionTo } from "./workers.ts";
+
+type Story = Omit<Report, "level">;
+
+const rateOf = ({ failed }: HarmRow): number => perSecond(Object.values(failed));
+
+export function worstHarm(store: Tables): Report | undefined {
+  if (failingRate(store) < RATE_MIN) return undefined;
+  const [harm] = Object.values(store.table("harm")).sort((a, b) => rateOf(b) - rateOf(a));
+  const story = harm
+    ? (aboutCluster(store, harm) ?? aboutService(store, harm))
+    : { happened: [failingRequests(store)] };
+  // The load balancer is outside the cluster, so it needs no quorum.
+  const isStuck = quorumOf(store).all > 0 && !quorumOf(store).has && harm?.cause !== "ingress";
+  return { level: "warn", ...story, ...(isStuck && { next: [claim("cannot-save"), ...wayToQuorum(store)] }) };
+}
+
+function aboutCluster(store: Tables, harm: HarmRow): Story | undefined {
+  const { cause, nodes, only, service } = harm;
+  const [name] = nodes;
+  const hurt = failingRequests(store, Object.keys(harm.failed));
+  const [loss, next] = name ? [[describeLoss(store, nodes)], reactionTo(store, nodes)] : [[], []];
+  switch (cause) {
+    case "node": {
+      const isOnlyPod = only && loss[0].key === "off";
+      return { next, happened: isOnlyPod ? [claim("only-pod", { name, app: nameOf(service) })] : [...loss, hurt] };
+    }
+    case "ingress": {
+      const n = percent(rateOf(harm), perSecond(Object.values(store.table("route")).map(({ rps }) => rps)));
+      const happened =
+        nodes.length === 1
+          ? [claim("to-lost-ingress", { name, n })]
+          : [claim("ingress-silent"), failingRequests(store)];
+      return { happened: [...loss, ...happened], next: [claim("health-check")] };
+    }
+    case "no-ingress":
+      return { next, happened: [...loss, claim("no-ingress")] };
+    case "dns":
+      return { next, happened: [...loss, claim("dns"), hurt] };
+    default:
+      return undefined;
+  }
+}
+
+function aboutService(store: Tables, harm: HarmRow): Story {
+  const [name, pod] = [nameOf(harm.service), store.table("pod")[harm.pods[0]]];
+  const hurt = failingRequests(store, Object.keys(harm.failed));
+  const subject = pod && { kind: "Pod", key: harm.pods[0] };
+  const { cause } = harm;
+  if (cause === "failing" && pod && pod.status !== "Running") {
+    const report = failingPod(store, pod);
+    return { ...report, happened: [...report.happened, hurt] };
+  }
+  if (cause === "pending") {
+    const next = (pod && pendingPods(store, [pod])?.next) ?? newPods(store);
+    return { subject, next, happened: [claim("app-pending", { name }), hurt] };
+  }
+  if (cause === "stopping" || cause === "overloaded" || cause === "cable")
+    return { subject, happened: [claim(cause, { name }), hurt] };
+  // A problem names the field at fault.
+  const problem = Object.values(store.table("problem")).find(
+    ({ level, service, at }) => level === "bad" && (harm.service ? service === harm.service : at === "source"),
+  );
+  if (problem) return { ...problemReport(problem), otherwise: [hurt] };
+  switch (cause) {
+    case "failing":
+    case "unready":
+      return { subject, happened: [claim("unready", { name }), hurt], next: pod?.restarts ? [] : newPods(store) };
+    case "no-pods":
+    case "no-service":
+    case "unlisted":
+    case "not-listening":
+      return { subject, happened: [claim(cause, { name }), hurt] };
+    default:
+      return { happened: [claim("error", { name, cause })], otherwise: [hurt] };
+  }
+}

@@ -1,0 +1,115 @@
+// What the caption says about lost workers, from the fault to the recovery.
+
+import { namesOf, queuedPods } from "../../../cluster/inventory.ts";
+import { wholeSeconds } from "../../../core/clock.ts";
+import type { LostRow } from "../../../core/fact-rows.ts";
+import type { Tables } from "../../../core/rows.ts";
+import { present } from "../model/scene.ts";
+import { newPods } from "./apps.ts";
+import { type Claim, claim, type Report } from "./claims.ts";
+import { reassurance, slowRequests } from "./customers.ts";
+
+/** How long a recovery stays news once its workers are back, in lab time. */
+const NEWS_MS = 120_000;
+
+const lostWorkers = (store: Tables, isWanted: (row: LostRow) => boolean): string[] =>
+  namesOf(store).workers.filter((name) => store.table("lost")[name] && isWanted(store.table("lost")[name]));
+
+/** Return all the lost workers of a zone that has lost power, if some workers are in one. */
+function widenToZone(store: Tables, names: string[]): string[] | undefined {
+  const machines = store.table("machine");
+  const zone = namesOf(store).workers.filter((name) => machines[name].zone === machines[names[0]].zone);
+  const isOff = Object.values(machines).every((each) => each.zone !== machines[names[0]].zone || each.power === "off");
+  return zone.length > 1 && isOff && names.every((name) => zone.includes(name)) ? zone : undefined;
+}
+
+export function describeLoss(store: Tables, names: string[], tellsFault = false): Claim {
+  const [name, zone] = [names[0], widenToZone(store, names)];
+  if (zone) return claim("zone-off", { zone: store.table("machine")[name].zone, names: zone });
+  if (names.length > 1) return claim("workers-failed", { names });
+  const { fault, phase } = store.table("lost")[name];
+  if (!tellsFault && fault !== "booting" && store.table("node")[name]) {
+    if (phase === "waiting") return claim("not-ready", { name });
+    if (phase === "evicted") return claim("evicted", { name });
+  }
+  const isProcess = fault === "kubelet" || fault === "container-runtime";
+  return isProcess ? claim("stopped", { name, process: fault }) : claim(fault, { name });
+}
+
+/** Say what Kubernetes is doing about some lost workers. It has to be true of all of them. */
+export function reactionTo(store: Tables, workers: string[]): Claim[] {
+  const names = widenToZone(store, workers) ?? workers;
+  const rows = names.map((name) => store.table("lost")[name]);
+  const inPhase = (phase: LostRow["phase"]) => rows.filter((row) => row.phase === phase);
+  const [unnoticed, waiting, evicted] = [inPhase("unnoticed"), inPhase("waiting"), inPhase("evicted")];
+  if (rows.some(({ fault }) => fault === "booting")) return names.length > 1 ? [claim("worker-booting")] : [];
+  if (rows.some(({ stalled }) => stalled === "no-controller")) return [claim("no-controller")];
+  if (unnoticed.length === rows.length) return [claim("unnoticed", { names })];
+  if (unnoticed.length) return [claim("partly-noticed", { names, n: rows.length - unnoticed.length })];
+  if (!waiting.length) return replacements(store, names);
+  const counting = waiting.find(({ stalled }) => !stalled || stalled === "queued");
+  if (counting && evicted.length) return [claim("partly-evicted", { names, n: evicted.length })];
+  if (counting) return [claim("waits", { names, ms: counting.toleration ?? 0 })];
+  const [{ stalled }] = waiting;
+  return stalled === "too-many" || stalled === "tolerated" ? [claim(stalled, { names })] : [];
+}
+
+function replacements(store: Tables, names: string[]): Claim[] {
+  const n = store.table("census").pods?.u ?? queuedPods(store).filter((pod) => pod.unfit && !pod.system).length;
+  const disk = Object.values(store.table("disk")).find(({ node }) => names.includes(node));
+  if (n) return [claim("do-not-fit", { n })];
+  if (disk) return [claim("disk-attached", { name: disk.node })];
+  const isShort = Object.values(store.table("workload")).some(
+    ({ kind, ready, wanted }) => kind === "StatefulSet" && ready < wanted,
+  );
+  return present(newPods(store)[0] ?? (isShort && claim("not-replaced")));
+}
+
+function lossReport(store: Tables, names: string[]): Report | undefined {
+  if (!names.length) return undefined;
+  const effect = slowRequests(store, names)?.happened ?? reassurance(store, true);
+  return {
+    level: "warn",
+    happened: [describeLoss(store, names), ...effect],
+    next: reactionTo(store, names),
+    otherwise: [],
+  };
+}
+
+/** Report the workers that Kubernetes hasn't given up on. */
+export const awaitedWorkers = (store: Tables): Report | undefined =>
+  lossReport(
+    store,
+    lostWorkers(store, ({ recovered, phase }) => !recovered && (phase === "unnoticed" || phase === "waiting")),
+  );
+
+export const evictedWorkers = (store: Tables): Report | undefined =>
+  lossReport(
+    store,
+    lostWorkers(store, ({ recovered }) => !recovered),
+  );
+
+/** Report what the latest outage cost, or else the nodes that are still lost. */
+export function aftermath(store: Tables, now: number, needsWorker: boolean): Report | undefined {
+  const lost = Object.keys(store.table("lost")).filter((name) => store.table("lost")[name].fault !== "booting");
+  const outage = Object.values(store.table("outage")).at(-1);
+  const name = outage?.nodes.find((each) => lost.includes(each));
+  const isNews =
+    outage?.end && (name || now - outage.end <= NEWS_MS) && (outage.nodes.length || (outage.failed && !needsWorker));
+  if (!isNews) {
+    const workers = lostWorkers(store, ({ fault }) => fault !== "booting");
+    const names = workers.length ? workers : lost.slice(0, 1);
+    return names.length ? { level: "warn", happened: [describeLoss(store, names, true)] } : undefined;
+  }
+  const bare = Object.values(store.table("pod")).find(
+    (pod) => outage.nodes.includes(pod.node) && !pod.owner && !pod.system && pod.deleting !== null,
+  );
+  const ms = Math.max(1_000, wholeSeconds(outage.failed ? outage.failing_ms : outage.end! - outage.start));
+  const wereEvicted = name && store.table("lost")[name].phase === "evicted";
+  return {
+    level: "ok",
+    happened: [claim("recovered", { n: outage.failed, ms })],
+    next: present(bare ? claim("no-owner", { name: bare.name }) : wereEvicted && claim("pods-stay", { name })),
+    otherwise: [],
+  };
+}
