@@ -1,0 +1,1 @@
+"""Laws for what the picture and its caption say, checked on random visits."""

@@ -1,0 +1,30 @@
+"""Checks that the picture and its caption tell the truth. It exits with 1 if a visit breaks a law."""
+
+import argparse
+import re
+import sys
+
+from tests.narration.record import check
+from tests.narration.visits import parse_visit, random_visit
+
+
+def seed_range(text):
+    found = re.fullmatch(r"(\d+)(?:-(\d+))?", text)
+    seeds = found and range(int(found[1]), int(found[2] or found[1]) + 1)
+    if not seeds:
+        raise argparse.ArgumentTypeError(f"expected a range such as 1-120, not {text!r}")
+    return seeds
+
+
+parser = argparse.ArgumentParser(prog="python -m tests.narration", description=__doc__)
+parser.add_argument("--seeds", type=seed_range, default="1-25", metavar="FIRST-LAST")
+parser.add_argument(
+    "--script",
+    type=parse_visit,
+    action="append",
+    help='play this instead, as in "default: power-off worker-3; watch 45"',
+)
+parser.add_argument("--captions", action="store_true", help="print every caption")
+options = parser.parse_args()
+flags = ["--captions"] if options.captions else []
+sys.exit(check(options.script or map(random_visit, options.seeds), *flags))

@@ -1,0 +1,159 @@
+// The laws. `check` yields [what, holds] for each claim on a screen, and `plant` returns a screen's parts with a fault in them.
+
+import { CLAIMS, RATE_MIN, controllersOf, isDown, podsOf, responds, total } from "./claims.mjs";
+
+const FORECAST_SLACK_MS = 3_000;
+const NAMES_A_NODE = ["only-pod", "off", "booting", "cut", "stopped", "not-ready", "evicted", "workers-failed", "zone-off"];
+const NAMES_AN_APP = ["no-pods", "unready", "unlisted", "stopping", "not-listening", "overloaded", "app-pending", "pull-fails", "keeps-failing"];
+const NAMES_A_CAUSE = [...NAMES_A_NODE, ...NAMES_AN_APP, "ingress-silent", "no-ingress", "dns", "no-service", "problem", "cable"];
+
+const isFailing = ({ routes }) => total(routes, "failed") >= RATE_MIN;
+const claimsOf = ({ caption }, ...keys) => caption.claims.filter(({ key }) => keys.includes(key));
+const blocksOf = ({ rows }) => rows.flatMap(({ blocks, isOver }) => blocks.map((block) => ({ ...block, isOver })));
+const numbersIn = (text) => text.replaceAll(",", "").match(/\d+/g).join("/");
+
+/** Plant a fault in every row of a table. */
+const corrupt = (name, change) => ({ tables, redraw }) => ({
+  scene: redraw({ [name]: Object.fromEntries(Object.entries(tables[name] ?? {}).map(([key, row]) => [key, { ...row, ...change(row, tables) }])) }),
+});
+
+export const LAWS = {
+  "the caption is red exactly while requests fail": {
+    *check({ scene, truth }) {
+      yield ["color", isFailing(truth) === (scene.caption.level === "bad")];
+    },
+    plant: corrupt("route", () => ({ failed: {} })),
+  },
+
+  "each sentence is true": {
+    *check(screen) {
+      for (const { key, params } of screen.scene.caption.claims) if (CLAIMS[key]) yield [key, CLAIMS[key](screen.truth, params, screen)];
+    },
+    plant: corrupt("lost", () => ({ phase: "unnoticed" })),
+  },
+
+  "a pod looks alive exactly while it runs": {
+    *check({ scene, truth }) {
+      for (const { key, status, marks, isOver } of blocksOf(scene))
+        yield [`${key} is drawn ${status}`, Boolean(truth.running[key]) === ((status === "ok" || marks.includes("alive")) && !isOver)];
+    },
+    plant: corrupt("pod", ({ deleting }) => deleting && { runs: false }),
+  },
+
+  "a failure's cause is named": {
+    *check({ scene, truth }) {
+      const namesDependency = claimsOf(scene, "error").some(({ params }) => truth.dependencies.includes(params.name));
+      if (isFailing(truth)) yield ["caption", namesDependency || claimsOf(scene, ...NAMES_A_CAUSE).length > 0];
+    },
+    plant: ({ redraw }) => ({ scene: redraw({ harm: {} }) }),
+  },
+
+  "whatever is blamed is on the way of the failing requests": {
+    *check({ scene, truth }) {
+      if (!isFailing(truth)) return;
+      const named = claimsOf(scene, "requests-fail")[0]?.params.names ?? [];
+      const routes = truth.routes.filter(({ failed, service }) => failed && (!named.length || named.includes(service)));
+      const callsFail = routes.some(({ errors }) => errors.some((error) => error.startsWith("app-")));
+      const services = [...routes.map(({ service }) => service), ...(callsFail ? [...truth.dependencies, "kube-dns"] : [])];
+      const isIngress = claimsOf(scene, "to-lost-ingress", "ingress-silent", "no-ingress").length > 0;
+      const pods = isIngress ? controllersOf(truth) : services.flatMap((service) => podsOf(truth, service));
+      const [{ key, params }] = scene.caption.claims;
+      if (NAMES_AN_APP.includes(key)) yield [key, services.includes(params.name)];
+      if (key === "problem" && params.service) yield [key, services.includes(params.service.split("/")[1])];
+      const hasVictim = (node) => pods.some((pod) => pod.node === node && (!pod.ready || !responds(truth, pod)));
+      if (NAMES_A_NODE.includes(key)) yield [key, (params.names ?? [params.name])[key === "zone-off" ? "some" : "every"](hasVictim)];
+    },
+    plant: corrupt("harm", (_, { lost }) => lost && { cause: "node", only: false, nodes: Object.keys(lost) }),
+  },
+
+  "an ingress controller appears while it fails requests": {
+    *check({ scene, truth }) {
+      for (const pod of controllersOf(truth)) {
+        if (!isFailing(truth) || !truth.rotation.includes(pod.key) || !isDown(truth, pod.node)) continue;
+        yield ["pod", scene.isFleet || blocksOf(scene).some(({ key }) => key === pod.key)];
+        yield ["Ingress", scene.traffic.ingress.level === "bad"];
+      }
+    },
+    plant: corrupt("harm", () => ({ pods: [] })),
+  },
+
+  "failed requests travel to what fails them": {
+    *check({ scene, truth }) {
+      if (!isFailing(truth)) return;
+      const flows = scene.traffic.flows.filter(({ outcome }) => outcome === "failed");
+      yield ["rate", Math.abs(total(flows, "rate") - total(truth.routes, "failed")) < 2];
+      for (const { source, row } of scene.isFleet ? [] : flows.filter((flow) => flow.row)) {
+        const service = source.split("/")[1];
+        const routes = truth.routes.filter((route) => route.service === service);
+        const isAppAtFault = routes.some(({ errors }) => errors.some((error) => /^app-|overloaded/.test(error)));
+        const isServed = ({ key }) => routes.every(({ served }) => served.includes(key));
+        const isCabled = truth.cables.some((ends) => ends.includes(row));
+        const there = truth.pods.filter(({ key, node }) => node === row && key.startsWith(source));
+        yield [`${service} on ${row}`, there.some((pod) => isAppAtFault || isCabled || !isServed(pod))];
+      }
+    },
+    plant: corrupt("obstacle", (_, { route }) => ({ at: "pod", pods: Object.values(route)[0].pods.map(([key]) => key) })),
+  },
+
+  "countdowns come true": {
+    *check({ scene, future }) {
+      for (const { key, countdown: { term, due } = {} } of scene.rows) {
+        const isKept = future.some(([kind, node, at]) => kind === term && node === key && Math.abs(at - due) <= FORECAST_SLACK_MS);
+        if (due) yield [`${term} on ${key}`, isKept];
+      }
+    },
+    plant: corrupt("lost", ({ due }) => ({ due: due && due + 10_000 })),
+  },
+
+  "counts agree with kubectl": {
+    *check({ scene, truth: { deployments } }) {
+      for (const { row, lines } of scene.workloads.filter((each) => deployments[each.row.name])) {
+        const [ready, updated] = deployments[row.name];
+        const expected = { replicas: ready, rollout: `${updated}/${ready.split("/")[1]}`, "phase-ghost": ready.split("/")[0] };
+        for (const { term, text } of lines.flat()) if (expected[term]) yield [`${row.name}: ${text}`, numbersIn(text) === expected[term]];
+      }
+      for (const { params: { name, n, all } } of claimsOf(scene, "pods-ready"))
+        if (deployments[name]) yield ["caption", deployments[name][0] === `${n}/${all}`];
+    },
+    plant: corrupt("workload", () => ({ updated: 0 })),
+  },
+
+  "the control plane survives the loss of its spare voters, and no more": {
+    *check({ scene, truth }) {
+      for (const { params } of claimsOf(scene, "spare")) yield ["caption", params.n === truth.spare];
+      const isWeakened = truth.voters < Object.keys(truth.ballots).length;
+      if (isWeakened) yield ["all is well", !claimsOf(scene, "recovered", "workers-run", "healthy").length];
+    },
+    plant: corrupt("quorum", ({ up, quorum }) => ({ spare: up - quorum })),
+  },
+
+  "votes were cast in the current term": {
+    *check({ beat, truth: { ballots } }) {
+      if (Object.keys(beat?.votes ?? {}).length) yield ["term", Object.keys(beat.votes).every((name) => ballots[name][0] <= beat.term)];
+      if (beat?.winner) yield ["votes", beat.votes[beat.winner].every((name) => ballots[name][1] === beat.winner)];
+    },
+    plant: ({ beat }) => ({ beat: beat && { ...beat, term: beat.term - 1 } }),
+  },
+
+  "an outage costs every request that failed since a moment when none did": {
+    *check({ scene, truth: { calmTotals, calmSince }, readAt }) {
+      for (const { params: { n, ms } } of claimsOf(scene, "recovered")) {
+        const isWhole = calmTotals.slice(0, -1).some((before) => Math.abs(calmTotals.at(-1) - before - n) <= 2);
+        yield [`${n} requests`, isWhole || (!n && calmSince <= readAt - ms + 2_000)];
+      }
+    },
+    plant: corrupt("outage", ({ failed }) => ({ failed: Math.round(0.9 * failed) })),
+  },
+
+  "a picture without explanations shows only symptoms": {
+    *check({ redraw, truth }) {
+      if (!isFailing(truth)) return;
+      const scene = redraw({}, { explains: false });
+      yield ["caption or countdown", !scene.caption && !scene.rows.some(({ countdown }) => countdown)];
+      const withoutCauses = redraw({ harm: {}, obstacle: {}, outage: {}, problem: {} }, { explains: false });
+      const wordsOf = (each) => JSON.stringify({ ...each, traffic: each.traffic.services.map(({ details }) => details) });
+      yield ["words, labels or shapes", wordsOf(scene) === wordsOf(withoutCauses)];
+    },
+    plant: ({ redraw }) => ({ redraw: (changes) => redraw(changes, { isQuestionOpen: true }) }),
+  },
+};

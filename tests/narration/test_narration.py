@@ -1,0 +1,39 @@
+"""`python -m tests.narration` checks any other seeds."""
+
+import pytest
+
+from tests.narration.record import check
+from tests.narration.visits import STARTS, parse_visit, random_visit
+
+SCRIPTS = [
+    "default: power-off worker-4; watch 10",
+    "default: kubectl scale deploy/cart --replicas=0; watch 5; power-off worker-2; watch 15",
+    "default: kubectl set image deploy/web web=shop.local/web:broken; watch 15",
+    "default: cut cp-3; watch 15",
+    "default: kill-process worker-1 kubelet; watch 45",
+    "default: power-off worker-3; watch 18; power-off worker-2; watch 2; power-on worker-2; watch 60",
+    "default: delete-one pay; watch 15",
+    "default: kubectl drain worker-3 --ignore-daemonsets --force; watch 20",
+    "default: power-off worker-3; watch 2; power-on worker-3; watch 30",
+    "default: power-off worker-2; watch 12; power-off cp-1; watch 1; power-off cp-2; watch 10",
+    "default: cut worker-1 worker-3; watch 5",
+    "default: cut cp-1 cp-3; watch 12; cut worker-3; watch 5",
+]
+
+
+def test_hard_cases_break_no_law_and_each_law_notices_its_planted_fault():
+    assert check(map(parse_visit, SCRIPTS), "--plant") == 0
+
+
+def test_a_random_visit_to_each_small_starting_point_breaks_no_law():
+    assert check(map(random_visit, range(len(set(STARTS)) - 1))) == 0
+
+
+@pytest.mark.slow
+def test_losing_a_zone_of_the_large_cluster_breaks_no_law():
+    assert check([parse_visit("large: power-off zone/c; watch 60")]) == 0
+
+
+@pytest.mark.soak
+def test_many_random_visits_break_no_law():
+    assert check(map(random_visit, range(1, 121))) == 0

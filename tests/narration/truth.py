@@ -1,0 +1,147 @@
+"""What's true in a lab, read from the engine's state and from kubectl. Nothing here uses the projection."""
+
+from itertools import combinations
+
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.pods import get_condition, is_ready
+from simulation.lab import commands
+from simulation.scenarios.runner import Snapshot
+from simulation.terminal.terminal import run_read_only
+
+FUTURE_MS = 320_000
+_spare_voters = {}
+
+
+def reality(lab):
+    """Return what the machines and the traffic are doing."""
+    world, members = lab.world, lab.world.control_plane()
+    traffic = world.traffic.state
+    return {
+        "routes": [
+            {
+                "service": each.service.rpartition("/")[2],
+                "rps": each.rps,
+                "slow": each.rates.slow / 1000,
+                "failed": sum(each.rates.failed.values()) / 1000,
+                "errors": list(each.rates.failed),
+                "served": [pod for pod, rate in each.rates.pods if rate],
+            }
+            for each in traffic.routes.values()
+        ],
+        "running": {
+            each.owner_name: machine.name
+            for machine in world.machines.values()
+            if machine.is_on
+            for each in machine.processes.values()
+        },
+        "machines": {
+            name: {
+                "power": each.power,
+                "stopped": sorted(each.stopped),
+                "isHeard": name in world.heartbeats.state.leases
+                and world.heartbeats.renewing(name),
+                "isOnline": world.links.both_ways("internet", name),
+            }
+            for name, each in world.machines.items()
+        },
+        "cables": [list(pair) for pair in world.links.faulty_pairs()],
+        "rotation": [pod for pod, is_in in traffic.rotation.items() if is_in],
+        "dependencies": sorted(
+            {link.service.rpartition("/")[2] for e in traffic.callers.values() for link in e.links}
+        ),
+        "writes": world.has_quorum(),
+        "voters": max(len(world.consensus.reachable_members(each)) for each in members),
+        "spare": spare_voters(lab),
+        "controller": world.controller_manager()
+        in world.consensus.reachable_members(world.consensus.leader()),
+        "ballots": {n: [e["term"], e["vote"]] for n, e in world.consensus.rows(world.now).items()},
+    }
+
+
+def spare_voters(lab):
+    """Find out how many control plane nodes can be lost, by powering them off in copies of the lab."""
+    world, members = lab.world, lab.world.control_plane()
+    shape = str(
+        [(world.api.can_write_from(e), world.consensus.reachable_members(e)) for e in members]
+    )
+    if shape not in _spare_voters:
+        snapshot, spare = Snapshot.temporary(lab), 0
+        up = [each for each in members if world.machines[each].is_on]
+        while world.has_quorum() and all(
+            _survives(snapshot, e) for e in combinations(up, spare + 1)
+        ):
+            spare += 1
+        _spare_voters[shape] = spare
+    return _spare_voters[shape]
+
+
+def _survives(snapshot, lost):
+    lab = snapshot.thaw()
+    for name in lost:
+        lab.submit(commands.parse({"do": "power-off", "node": name}), name, "visitor")
+    return lab.world.has_quorum()
+
+
+def records(world):
+    """Return what the API has recorded."""
+    services = [each for each in world.store.list(Service) if each.spec.selector]
+    output = run_read_only(world, ["kubectl", "get", "deploy", "--no-headers"])
+    lines = [] if output.exit_code or output.waits else output.stdout.splitlines()
+    return {
+        "deployments": {name: columns[:2] for name, *columns in map(str.split, lines)},
+        "notReady": _not_ready(world),
+        "pods": [
+            {
+                "key": f"{pod.metadata.namespace}/{pod.metadata.name}",
+                "node": pod.spec.node_name,
+                "ready": is_ready(pod),
+                "deleted": pod.metadata.deletion_timestamp is not None,
+                "image": pod.spec.containers[0].image,
+                "services": [
+                    each.metadata.name
+                    for each in services
+                    if each.spec.selector.items() <= pod.metadata.labels.items()
+                ],
+            }
+            for pod in world.store.list(Pod)
+            if not any(each.kind in ("DaemonSet", "Node") for each in pod.metadata.owner_references)
+        ],
+    }
+
+
+def _not_ready(world):
+    conditions = ((each, get_condition(each, "Ready")) for each in world.store.list(Node))
+    return [node.metadata.name for node, ready in conditions if not ready or ready.status != "True"]
+
+
+def failed_requests(world):
+    world.traffic.settle(world)
+    return sum(sum(each.failed.values()) for each in world.traffic.state.routes.values()) / 1e6
+
+
+def watch_nodes(world, events):
+    """Add each NotReady and each eviction to `events`, as the store commits it."""
+
+    def note(change):
+        old, new = change.old, change.new
+        if old and new and change.kind == "Node":
+            before, after = (get_condition(each, "Ready") for each in (old, new))
+            if before and before.status == "True" != after.status:
+                events.append(["notready", change.key, world.now])
+        elif old and change.kind == "Pod" and old.metadata.deletion_timestamp is None:
+            if new is None or new.metadata.deletion_timestamp is not None:
+                events.append(["evicted", old.spec.node_name, world.now])
+
+    world.observers.append(note)
+
+
+def future_events(lab):
+    """Return the NotReadys and evictions that would come if the visitor did nothing more."""
+    events = []
+    if not all(each.renewing for each in lab.world.heartbeats.state.leases.values()):
+        fork = Snapshot.temporary(lab).thaw()
+        watch_nodes(fork.world, events)
+        fork.advance(fork.now + FUTURE_MS)
+    return events
