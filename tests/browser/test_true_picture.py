@@ -80,3 +80,18 @@ def test_details_and_the_terminal_leave_room_for_every_worker_in_a_stuck_rollout
 
     expect(page.locator("[data-caption]")).to_contain_text("can’t download")
     expect(page.locator("[data-node=worker-4]")).to_be_in_viewport(ratio=0.99)
+
+
+def test_a_screen_reader_is_no_longer_told_to_start_once_the_wait_has_started(visit):
+    player = CoursePlayer(visit(), "a-node-dies")
+    player.skip_to("reboot")
+    assert "reboot/do" in player.positions()
+    player.page.get_by_role("tab", name="Terminal").click()
+    player.visitor.enter_command("sed -i 's/___/90/' pay.yaml; kubectl apply -f pay.yaml")
+    expect(player.column).to_contain_text("Start when")
+
+    player.continue_button.click()
+    player.wait_for_server()
+    player.visitor.wait_for_redraw()
+
+    assert "Start when" not in player.column.text_content()

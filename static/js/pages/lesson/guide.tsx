@@ -55,6 +55,12 @@ export function Guide({ player }: { player: Player }): VNode {
     }
   }, [moment]);
 
+  // A screen reader can still find the announcement, so it goes when its sentence does.
+  useLayoutEffect(() => {
+    if (!text.current!.textContent!.includes(announcement.current!.textContent!))
+      announcement.current!.textContent = "";
+  });
+
   return (
     <section
       id="column"
