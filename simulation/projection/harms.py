@@ -144,7 +144,8 @@ class Diagnosis:
             return Cause(error, service)
         if self._world.store.get(Service, service) is None:
             return Cause("no-service", service)
-        states = {state_of(self._world, pod): pod for pod in pods}
+        kept = (pod for pod in pods if pod.metadata.deletion_timestamp is None)
+        states = {state_of(self._world, pod): pod for pod in kept}
         if "ok" in states or "orphan" in states:
             return Cause("unlisted", service)
         for state, key in CAUSE_OF_STATE.items():

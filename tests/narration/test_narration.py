@@ -18,6 +18,7 @@ SCRIPTS = [
     "default: power-off worker-2; watch 12; power-off cp-1; watch 1; power-off cp-2; watch 10",
     "default: cut worker-1 worker-3; watch 5",
     "default: cut cp-1 cp-3; watch 12; cut worker-3; watch 5",
+    "default: cut worker-3; watch 45; delete-one pay; watch 5",
 ]
 
 
