@@ -1,7 +1,7 @@
 """Finds the known repository that an unknown name is probably a misspelling of."""
 
 from collections.abc import Iterable
-from os.path import commonprefix
+from posixpath import commonprefix
 
 SHORTEST_PART = 5
 """Shorter account and image names are often one letter apart by chance."""
