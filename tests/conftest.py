@@ -12,7 +12,9 @@ from hypothesis.internal.conjecture import providers
 
 from tests.support.frame_stack import reserve_frame_stack
 
-pytest.register_assert_rewrite("tests.support.engine", "tests.support.server")
+pytest.register_assert_rewrite(
+    "tests.support.browser", "tests.support.engine", "tests.support.server"
+)
 
 settings.register_profile(
     "seeded",

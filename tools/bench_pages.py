@@ -25,8 +25,8 @@ FRAME_INTERVALS = """async (duration) => {
 @contextmanager
 def run_site() -> Iterator[Callable[[str], Any]]:
     """Run the site and a browser. Yield a function that returns a new visitor with a locale."""
-    from tests.browser.conftest import CHROMIUM_FLAGS
-    from tests.browser.visitor import Visitor
+    from tests.support.browser.chromium import CHROMIUM_FLAGS
+    from tests.support.browser.visitor import Visitor
     from tests.support.server.running import Site
 
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
@@ -43,7 +43,7 @@ def run_site() -> Iterator[Callable[[str], Any]]:
 
 def measure_first_loads(row: Callable[..., Row]) -> Iterator[Row]:
     """Measure first visits in Korean, which needs the larger catalog."""
-    from tests.browser.first_load import KIB_MAX, PAGES, REQUESTS_MAX, first_load
+    from tests.support.browser.first_load import KIB_MAX, PAGES, REQUESTS_MAX, first_load
 
     with run_site() as visit:
         for name in PAGES:

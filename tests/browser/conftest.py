@@ -5,19 +5,14 @@ from collections.abc import Generator, Iterator
 import pytest
 from playwright.sync_api import Browser, expect, sync_playwright
 
-from tests.browser.browser_site import BrowserSite
-from tests.browser.evidence import save_evidence, tab_logs
-from tests.browser.limits import WAIT_MAX_S
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.browser_site import BrowserSite
+from tests.support.browser.chromium import CHROMIUM_FLAGS
+from tests.support.browser.evidence import save_evidence, tab_logs
+from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
 from tools.machine import find_chromium, headless_shell
 
-CHROMIUM_FLAGS = [
-    "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-sync",
-    "--disable-background-networking", "--disable-component-update", "--disable-dev-shm-usage",
-    # Otherwise the headless shell rounds each character's width, and text is wider than in Chromium.
-    "--font-render-hinting=none",
-]  # fmt: skip
 expect.set_options(timeout=WAIT_MAX_S * 1000)
 
 

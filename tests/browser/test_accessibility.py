@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import ALL_PANELS, Visit
+from tests.support.browser.visitor import ALL_PANELS, Visit
 
 pytestmark = pytest.mark.slow
 

@@ -4,27 +4,12 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.lab_checks import (
+    check_the_first_screen_scales_and_powers_off_with_one_click,
+)
+from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
-
-
-def check_the_first_screen_scales_and_powers_off_with_one_click(learner: Visitor) -> None:
-    page = learner.page
-    web = page.locator("[data-workload=web]")
-    plus = web.get_by_role("button", name="Scale web up")
-    power = page.get_by_role("button", name="Power off worker-3")
-    expect(plus).to_be_in_viewport(ratio=1)
-    expect(power).to_be_in_viewport(ratio=1)
-    before = plus.bounding_box()
-
-    plus.click(click_count=3)
-    learner.advance_until(web.locator("b[data-term=replicas]", has_text="9"))
-    power.click()
-
-    expect(page.get_by_role("button", name="Power on worker-3")).to_be_visible()
-    expect(page.locator("#inspector header")).to_have_count(0)
-    assert plus.bounding_box() == before
 
 
 def check_an_app_is_added_changed_and_downloaded(learner: Visitor) -> None:

@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.classroom import Classroom
-from tests.browser.learner import Learner
-from tests.browser.visitor import PHONE, Visit
+from tests.support.browser.classroom import Classroom
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import PHONE, Visit
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow

@@ -5,7 +5,7 @@ import json
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.browser.visitor import PHONE, Visit, Visitor
+from tests.support.browser.visitor import PHONE, Visit, Visitor
 from tests.support.engine.problem_cases import CASES, deployment, manifest
 
 pytestmark = pytest.mark.slow

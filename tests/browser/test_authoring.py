@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.classroom import Classroom
-from tests.browser.test_live_demo import ConsoleLab
-from tests.browser.test_term import (
+from tests.support.browser.classroom import Classroom
+from tests.support.browser.console_lab import ConsoleLab
+from tests.support.browser.course_pages import (
     FAR_AHEAD,
     LONG_AGO,
     cells,
@@ -17,7 +17,7 @@ from tests.browser.test_term import (
     open_assignment,
     press,
 )
-from tests.browser.visitor import Visit, Visitor, replace_text
+from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
 

@@ -5,19 +5,10 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visit, Visitor, replace_text
+from tests.support.browser.challenges import prepare_payments
+from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
-
-
-def prepare_payments(visitor: Visitor) -> None:
-    """Solve the challenge of "A node dies" in the terminal."""
-    reboot = re.search(r"\d{3}", visitor.page.locator("[data-check=patient]").inner_text())[0]
-    visitor.page.get_by_role("tab", name="Terminal").click()
-    visitor.enter_command("kubectl scale deployment pay --replicas=2")
-    visitor.wait_for_output("deployment.apps/pay scaled")
-    visitor.enter_command(f"sed s/300/{int(reboot) - 30}/ pay.yaml | kubectl apply -f -")
-    visitor.wait_for_output("deployment.apps/pay configured")
 
 
 def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visitor
+from tests.support.browser.visitor import Visitor
 
 pytestmark = pytest.mark.slow
 

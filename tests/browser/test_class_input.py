@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.browser.classroom import Classroom
-from tests.browser.visitor import Visit
+from tests.support.browser.classroom import Classroom
+from tests.support.browser.visitor import Visit
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow

@@ -6,9 +6,9 @@ import io
 import pytest
 from playwright.sync_api import Route, expect
 
-from tests.browser.classroom import Classroom
-from tests.browser.test_challenge import prepare_payments
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.challenges import pass_challenge
+from tests.support.browser.classroom import Classroom
+from tests.support.browser.visitor import Visit
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow
@@ -86,15 +86,6 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     rows = list(csv.reader(io.StringIO(download.value.path().read_text(encoding="utf-8-sig"))))
     assert {row[0] for row in rows[1:]} == {"gold tern", "회색 토끼"}
     expect(tern.page.locator("#column")).to_contain_text("The class has ended")
-
-
-def pass_challenge(visitor: Visitor) -> None:
-    """Solve the challenge of "A node dies", and continue to the lesson's ending."""
-    test = visitor.page.get_by_role("button", name="Test my solution")
-    expect(test).to_be_enabled()
-    prepare_payments(visitor)
-    test.click()
-    visitor.page.get_by_role("button", name="Continue").click()
 
 
 def test_the_dashboard_follows_a_student_through_the_challenge(visit: Visit, site: Site) -> None:

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from tests.browser.learner import Learner
-from tests.browser.visitor import Visitor, replace_text
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import Visitor, replace_text
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
 from tests.support.server.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 

@@ -7,8 +7,8 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
-from tests.browser.limits import WAIT_MAX_S
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

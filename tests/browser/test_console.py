@@ -5,9 +5,9 @@ import uuid
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.classroom import Classroom
-from tests.browser.test_live_demo import MANIFEST, ConsoleLab
-from tests.browser.visitor import Visit, replace_text
+from tests.support.browser.classroom import Classroom
+from tests.support.browser.console_lab import MANIFEST, ConsoleLab
+from tests.support.browser.visitor import Visit, replace_text
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow

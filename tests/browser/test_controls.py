@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visit, Visitor, replace_text
+from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,8 @@ import pytest
 from playwright.sync_api import expect
 
 from clusterlab.content.tasks.registry import find_task
-from tests.browser.test_exam import Exam
-from tests.browser.visitor import Visit, Visitor, replace_text
+from tests.support.browser.exam import Exam
+from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
 

@@ -6,7 +6,7 @@ from urllib.parse import urljoin
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

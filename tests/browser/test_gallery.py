@@ -6,7 +6,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser.screen_checker import open_gallery_page
+from tests.support.browser.screen_checker import open_gallery_page
 from tools.gallery.hard_cases import CASES
 from tools.gallery.server import serve_gallery
 

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.test_tooltips import check_terms_in_sentences_are_marked_and_explained
-from tests.browser.visitor import ALL_PANELS, Visit, Visitor
+from tests.support.browser.lab_checks import check_terms_in_sentences_are_marked_and_explained
+from tests.support.browser.visitor import ALL_PANELS, Visit, Visitor
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

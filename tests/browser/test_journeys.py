@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import expect
 
 from clusterlab.accounts.visitors import HANGUL_TO_LATIN
-from tests.browser.classroom import Classroom
-from tests.browser.learner import Learner
-from tests.browser.visitor import ALL_PANELS, PHONE, Visit
+from tests.support.browser.classroom import Classroom
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import ALL_PANELS, PHONE, Visit
 from tests.support.server.running import Site
 
 GRACE_S = 50

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import ALL_PANELS, Visit, Visitor
+from tests.support.browser.visitor import ALL_PANELS, Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

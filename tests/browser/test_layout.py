@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import ALL_PANELS, Visit, Visitor, replace_text
+from tests.support.browser.visitor import ALL_PANELS, Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
 

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.learner import Learner
-from tests.browser.visitor import PHONE, WATCH_FOR_TEXT, Visit
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import PHONE, WATCH_FOR_TEXT, Visit
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from clusterlab.lessons.management.commands.lesson import STARTER
-from tests.browser.limits import WAIT_MAX_S
+from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.server.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
 
 pytestmark = pytest.mark.slow

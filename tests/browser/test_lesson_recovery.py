@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import Route, expect
 
 from clusterlab.content.lessons.registry import all_lessons
-from tests.browser.learner import Learner
-from tests.browser.test_redo_step import update_latest
-from tests.browser.visitor import Visit, replace_text
+from tests.support.browser.browser_site import update_latest
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import Visit, replace_text
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import Visit
+from tests.support.browser.visitor import Visit
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow

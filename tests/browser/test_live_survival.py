@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.classroom import Classroom
-from tests.browser.test_live_demo import ConsoleLab
+from tests.support.browser.classroom import Classroom
+from tests.support.browser.console_lab import ConsoleLab
 
 pytestmark = pytest.mark.slow
 

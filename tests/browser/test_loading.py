@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.browser.first_load import KIB_MAX, PAGES, REQUESTS_MAX, first_load
-from tests.browser.visitor import Visit
+from tests.support.browser.first_load import KIB_MAX, PAGES, REQUESTS_MAX, first_load
+from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
 

@@ -8,12 +8,12 @@ from urllib.parse import urlencode
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser.conftest import CHROMIUM_FLAGS
-from tests.browser.evidence import TabLog, tab_logs
-from tests.browser.limits import WAIT_MAX_S
-from tests.browser.visitor import Visitor
 from tests.lms.process import BROWSER_FLAGS, Lms, lms_and_site, setup_path
 from tests.lms.tls import OTHER_HOST
+from tests.support.browser.chromium import CHROMIUM_FLAGS
+from tests.support.browser.evidence import TabLog, tab_logs
+from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.visitor import Visitor
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
 from tests.support.server.running import TEST_SETTINGS, Site, wait_until
 from tools.machine import find_chromium, find_lms_python

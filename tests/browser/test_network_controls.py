@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.course_player import CoursePlayer
-from tests.browser.test_redo_step import update_latest
-from tests.browser.visitor import Visit
+from tests.support.browser.browser_site import update_latest
+from tests.support.browser.course_player import CoursePlayer
+from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
 

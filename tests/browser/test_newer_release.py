@@ -7,8 +7,8 @@ import pytest
 from playwright.sync_api import expect
 
 from simulation.lab.genesis import ENGINE
-from tests.browser.limits import WAIT_MAX_S
-from tests.browser.visitor import Visit
+from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.visitor import Visit
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow

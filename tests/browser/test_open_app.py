@@ -7,7 +7,7 @@ import socket
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.browser.visitor import PHONE, Visit, Visitor
+from tests.support.browser.visitor import PHONE, Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

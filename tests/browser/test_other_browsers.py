@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from tests.browser.limits import WAIT_MAX_S
-from tests.browser.webdriver import ENTER, Driver, launch
+from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.visitor import LAB_CONTROL
+from tests.support.browser.webdriver import ENTER, Driver, launch
 from tests.support.server.running import Site
 from tools.machine import find_firefox, find_webkit
 
 pytestmark = pytest.mark.slow
 
 FINDERS = {"firefox": find_firefox, "webkit": find_webkit}
-LAB_CONTROL = Path(__file__).with_name("lab_control.js").read_text()
 HAS_NO_BLOCKED_FONT = """const { body, fonts } = arguments[0].contentDocument;
 return body.textContent && [...fonts].every((font) => font.status === "loaded");"""
 IS_DOTTED = "return getComputedStyle(arguments[0]).textDecorationStyle === 'dotted'"
@@ -46,7 +46,7 @@ def advance(driver: Driver, seconds: int) -> None:
     script = """const socket = new WebSocket(`ws://${location.host}${document.body.dataset.ws}`);
     return new Promise((resolve) => socket.addEventListener("message", resolve))
       .then(() => globalThis.labControl.run("advance", [arguments[0]], arguments[1]));"""
-    driver.run(LAB_CONTROL + script, seconds * 1000, WAIT_MAX_S * 1000)
+    driver.run(LAB_CONTROL.read_text() + script, seconds * 1000, WAIT_MAX_S * 1000)
 
 
 def kill_a_node(driver: Driver) -> None:

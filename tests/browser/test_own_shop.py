@@ -3,10 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.course_player import POST_ACTION
-from tests.browser.learner import Learner
-from tests.browser.test_redo_step import update_latest
-from tests.browser.visitor import Visit
+from tests.support.browser.browser_site import update_latest
+from tests.support.browser.course_player import POST_ACTION
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import Visit
 from tests.support.server.lesson_steps import BAKERY
 
 pytestmark = pytest.mark.slow

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.browser.learner import Learner
-from tests.browser.visitor import PHONE, Visit, Visitor
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import PHONE, Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

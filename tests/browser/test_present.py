@@ -6,8 +6,8 @@ from functools import partial
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.browser.test_sharing import SMALL_TEXTS
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.lab_checks import SMALL_TEXTS
+from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.course_player import CoursePlayer
-from tests.browser.visitor import Visit
+from tests.support.browser.course_player import CoursePlayer
+from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
 

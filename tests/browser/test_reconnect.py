@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from tests.browser.conftest import CHROMIUM_FLAGS
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.chromium import CHROMIUM_FLAGS
+from tests.support.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
 from tools.machine import find_chromium
 

@@ -1,24 +1,14 @@
 """Browser test of redoing a graded step in an assignment that predates its lesson's challenge."""
 
-import sqlite3
-from contextlib import closing
-
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.course_player import CoursePlayer
-from tests.browser.limits import WAIT_MAX_S
-from tests.browser.test_term import LESSON, assign, follow, import_roster, press, sign_in
-from tests.browser.visitor import PHONE, Visit
-from tests.support.server.running import Site
+from tests.support.browser.browser_site import update_latest
+from tests.support.browser.course_pages import LESSON, assign, follow, import_roster, press, sign_in
+from tests.support.browser.course_player import CoursePlayer
+from tests.support.browser.visitor import PHONE, Visit
 
 pytestmark = pytest.mark.slow
-
-
-def update_latest(site: Site, table: str, changes: str) -> None:
-    """Change a table's newest row, to set up what an earlier release would have stored."""
-    with closing(sqlite3.connect(site.folder / "clusterlab.sqlite3", timeout=WAIT_MAX_S)) as db, db:
-        db.execute(f"UPDATE {table} SET {changes} WHERE id = (SELECT MAX(id) FROM {table})")
 
 
 def test_a_student_redoes_a_graded_step_on_a_phone(visit: Visit) -> None:

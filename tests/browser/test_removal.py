@@ -5,8 +5,8 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_live_demo import ConsoleLab
-from tests.browser.test_term import check_on_a_phone, follow, press
+from tests.support.browser.console_lab import ConsoleLab
+from tests.support.browser.course_pages import check_on_a_phone, follow, press
 
 pytestmark = pytest.mark.slow
 

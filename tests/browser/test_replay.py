@@ -9,7 +9,7 @@ from threading import Thread
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

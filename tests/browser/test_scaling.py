@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.course_player import CoursePlayer
-from tests.browser.visitor import Visit
+from tests.support.browser.course_player import CoursePlayer
+from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
 

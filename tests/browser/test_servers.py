@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.learner import Learner
-from tests.browser.visitor import PHONE, Visit
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import PHONE, Visit
 
 pytestmark = pytest.mark.slow
 

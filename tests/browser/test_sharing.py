@@ -10,8 +10,9 @@ from playwright.sync_api import expect
 from websockets.sync.client import connect
 
 from clusterlab.labs import limits
-from tests.browser.limits import WAIT_MAX_S
-from tests.browser.visitor import ALL_PANELS, Visit, Visitor
+from tests.support.browser.lab_checks import SMALL_TEXTS
+from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.visitor import ALL_PANELS, Visit, Visitor
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow
@@ -165,22 +166,6 @@ def check_a_machine_can_be_chosen_on_the_projector_by_key(teacher: Visitor) -> N
 
     expect(frame).to_have_count(0)
 
-
-SMALL_TEXTS = """() => {
-  const found = [];
-  const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  for (let node = walk.nextNode(); node; node = walk.nextNode()) {
-    const parent = node.parentElement;
-    if (!node.data.trim() || parent.closest("script, style, header, .unseen, [hidden]")) continue;
-    const box = parent.getBoundingClientRect();
-    if (!box.width || !box.height) continue;
-    let px = parseFloat(getComputedStyle(parent).fontSize);
-    const matrix = parent instanceof SVGElement && parent.getScreenCTM?.();
-    if (matrix) px *= matrix.d;
-    if (px < 17.9) found.push(`${node.data.trim().slice(0, 30)}: ${px.toFixed(1)}`);
-  }
-  return found;
-}"""
 
 # A pod's badge is meant to stick out of it.
 CUT_OFF = """() => [...document.querySelectorAll("button, h1, h2, dt, dd b, .pill, label")]

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.learner import Learner
+from tests.support.browser.learner import Learner
 
 pytestmark = pytest.mark.slow
 

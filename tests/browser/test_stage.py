@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.browser.learner import Learner
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
 

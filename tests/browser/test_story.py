@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visit
+from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
 

@@ -1,78 +1,34 @@
 """Browser test of a small term, from importing the roster to exporting the grades."""
 
-import csv
-import io
 import json
 import re
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import expect
 
-from tests.browser.test_classroom import pass_challenge
-from tests.browser.visitor import PHONE, Visit, Visitor
+from tests.support.browser.challenges import pass_challenge
+from tests.support.browser.course_pages import (
+    FAR_AHEAD,
+    LESSON,
+    LONG_AGO,
+    TASK,
+    assign,
+    cells,
+    check_on_a_phone,
+    download,
+    follow,
+    import_roster,
+    open_assignment,
+    press,
+    sign_in,
+)
+from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
 
-ROSTER = """클라우드 컴퓨팅 수강생 명단,,
-
-학번,성명,이메일
-00123,학생 01,student01@example.edu
-00456,학생 02,student02@example.edu
-00789,학생 03,
-""".replace("\n", "\r\n").encode("cp949")
-LESSON, TASK = "a-node-dies", "fix-a-service"
-LONG_AGO, FAR_AHEAD = "2020-03-02", "2099-03-02"
 FIX_PORT = (
     """--type=json -p '[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 80}]'"""
 )
-
-
-def follow(page: Page, name: str) -> None:
-    page.get_by_role("link", name=name, exact=True).click()
-    page.wait_for_load_state()
-
-
-def press(page: Page, name: str) -> None:
-    page.get_by_role("button", name=name, exact=True).click()
-    page.wait_for_load_state()
-
-
-def download(page: Page, link: str) -> list[list[str]]:
-    with page.expect_download() as started:
-        page.get_by_role("link", name=link).click()
-    return list(csv.reader(io.StringIO(started.value.path().read_text(encoding="utf-8-sig"))))
-
-
-def check_on_a_phone(visitor: Visitor) -> None:
-    """Check that the current page is accessible and fits a phone's width."""
-    page, size = visitor.page, visitor.page.viewport_size
-    page.wait_for_load_state()
-    page.set_viewport_size({"width": PHONE["width"], "height": PHONE["height"]})
-    page.evaluate("document.fonts.ready.then(() => {})")
-    assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"], page.url
-    assert visitor.axe_violations() == [], page.url
-    page.set_viewport_size(size)
-
-
-def import_roster(instructor: Visitor) -> list[str]:
-    """Import the roster, and return the students' sign-in links."""
-    page = instructor.page
-    follow(page, "People")
-    follow(page, "Import a roster")
-    file = {"name": "roster.csv", "mimeType": "text/csv", "buffer": ROSTER}
-    page.locator("[type=file]").set_input_files(file)
-    press(page, "Preview")
-    expect(page.locator("tbody tr").first).to_have_text(re.compile(r"4\s+학생 01\s+00123"))
-    check_on_a_phone(instructor)
-    press(page, "Import 3 students")
-    check_on_a_phone(instructor)
-    return [row[-1] for row in download(page, "Download sign-in links")[1:]]
-
-
-def sign_in(device: Visitor, link: str) -> None:
-    device.page.goto(link)
-    press(device.page, "Continue as 학생 01")
-    device.page.wait_for_url("**/courses/*")
 
 
 def hold_a_class(instructor: Visitor, student: Visitor) -> None:
@@ -94,24 +50,6 @@ def hold_a_class(instructor: Visitor, student: Visitor) -> None:
     expect(student.page.locator("#column")).to_contain_text("The class has ended")
 
 
-def assign(page: Page, kind: str, item: str, fields: dict[str, str]) -> None:
-    """Fill in the open form for a new assignment. `fields` maps labels to values."""
-    page.locator(f"[name=kind][value={kind}]").check()
-    page.locator(f"[type=checkbox][value={item}]").check()
-    for label, value in fields.items():
-        if label.startswith("Late penalty"):
-            page.get_by_text("More options").click()
-            page.get_by_label("Accept late work").check()
-        page.get_by_label(label, exact=True).fill(value)
-    press(page, "Create assignment")
-    expect(page.get_by_label(f"Title: {fields['Title']}")).to_be_visible()
-
-
-def open_assignment(student: Visitor, title: str) -> None:
-    student.page.goto(student.site.url)
-    follow(student.page, title)
-
-
 def read_variant(student: Visitor) -> tuple[str, str]:
     """Wait for the task's workspace, and return its namespace and Service."""
     student.wait_for_prompt()
@@ -126,10 +64,6 @@ def fix_selector(student: Visitor, namespace: str, app: str) -> str:
         student.enter_command(line)
     student.wait_for_output("selector updated")
     return line
-
-
-def cells(page: Page, student: str) -> Locator:
-    return page.get_by_role("row", name=student).get_by_role("cell")
 
 
 def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:

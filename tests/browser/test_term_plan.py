@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.test_term import check_on_a_phone, follow, press
-from tests.browser.visitor import Visit
+from tests.support.browser.course_pages import check_on_a_phone, follow, press
+from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
 

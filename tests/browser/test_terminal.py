@@ -5,23 +5,11 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.learner import Learner
-from tests.browser.test_redo_step import update_latest
-from tests.browser.visitor import PHONE, Visit, Visitor
+from tests.support.browser.browser_site import update_latest
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import PHONE, Visit, Visitor, open_terminal
 
 pytestmark = pytest.mark.slow
-
-
-def open_terminal(visit: Visit, lang: str = "en", **more: object) -> Visitor:
-    """Open a lab and focus its terminal."""
-    learner = visit(lang, panels="terminal", **more).open_lab()
-    if more.get("is_mobile"):
-        learner.page.locator("[data-opens=terminal]").tap()
-    learner.page.locator("#terminal").scroll_into_view_if_needed()
-    expect(learner.page.locator("#terminal textarea")).to_be_attached()
-    learner.page.locator("#terminal textarea").focus()
-    learner.wait_for_prompt()
-    return learner
 
 
 def advance_until_prompt(learner: Visitor, prompt: str) -> None:

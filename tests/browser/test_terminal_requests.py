@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.browser.test_terminal import open_terminal
-from tests.browser.visitor import Visit
+from tests.support.browser.visitor import Visit, open_terminal
 
 pytestmark = pytest.mark.slow
 

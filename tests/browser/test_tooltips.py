@@ -3,8 +3,11 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_actions import check_the_first_screen_scales_and_powers_off_with_one_click
-from tests.browser.visitor import PHONE, Visit, Visitor
+from tests.support.browser.lab_checks import (
+    check_terms_in_sentences_are_marked_and_explained,
+    check_the_first_screen_scales_and_powers_off_with_one_click,
+)
+from tests.support.browser.visitor import PHONE, Visit, Visitor
 
 pytestmark = pytest.mark.slow
 
@@ -25,15 +28,6 @@ def assert_tip_settles(visitor: Visitor, is_visible: bool) -> None:
 def wait_for_terms(visitor: Visitor) -> None:
     """Wait until the glossary has loaded and the terms in the story are marked."""
     expect(visitor.story(".term").first).to_be_attached()
-
-
-def check_terms_in_sentences_are_marked_and_explained(learner: Visitor, word: str) -> None:
-    page = learner.page
-
-    learner.story("li .term:visible").filter(has_text=word).first.hover()
-
-    expect(page.locator("#tip b")).to_have_text(word, ignore_case=True)
-    assert learner.story(".term[tabindex]").count() == 0
 
 
 def check_a_tooltip_stays_when_the_focused_button_is_removed(learner: Visitor) -> None:

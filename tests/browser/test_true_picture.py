@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.course_player import CoursePlayer
+from tests.support.browser.course_player import CoursePlayer
 
 pytestmark = pytest.mark.slow
 

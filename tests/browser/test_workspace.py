@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.course_player import CoursePlayer
-from tests.browser.learner import Learner
-from tests.browser.visitor import PHONE, replace_text
+from tests.support.browser.course_player import CoursePlayer
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import PHONE, replace_text
 
 pytestmark = pytest.mark.slow
 

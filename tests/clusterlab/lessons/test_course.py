@@ -13,8 +13,8 @@ from clusterlab.courses.models import LessonRecord
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, missed_questions
 from clusterlab.lessons.runs.task_outcomes import SOLVED
-from tests.browser.screen_checker import LAYOUTS, ScreenChecker, open_screen_checker
 from tests.mistakes.sample import check_sample
+from tests.support.browser.screen_checker import LAYOUTS, ScreenChecker, open_screen_checker
 from tests.support.coach_cases import check_steps
 from tests.support.coaching import Call, start_coach
 from tests.support.server.courses import enroll, new_course

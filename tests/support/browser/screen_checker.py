@@ -15,8 +15,8 @@ from django.urls import path, re_path
 from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
 
 from clusterlab.content.languages import LANGUAGES
-from tests.browser.conftest import CHROMIUM_FLAGS
-from tests.browser.limits import WAIT_MAX_S
+from tests.support.browser.chromium import CHROMIUM_FLAGS
+from tests.support.browser.limits import WAIT_MAX_S
 from tools.gallery.server import serve_gallery
 
 SCREENS: dict[str, ViewportSize] = {

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from playwright.sync_api import expect
 
-from tests.browser.learner import Learner
+from tests.support.browser.learner import Learner
 
 POST_ACTION = """async ([url, action]) => {
   const headers = { "X-CSRFToken": document.querySelector("[name=csrfmiddlewaretoken]").value };

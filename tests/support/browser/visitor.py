@@ -14,10 +14,11 @@ from pathlib import Path
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import ConsoleMessage, Locator, Page, expect
 
-from tests.browser.evidence import TabLog, tab_logs
-from tests.browser.limits import WAIT_MAX_S
+from tests.support.browser.evidence import TabLog, tab_logs
+from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.server.running import Site
 
+LAB_CONTROL = Path(__file__).with_name("lab_control.js")
 POLL_MS = 50
 PASSWORD = "a long enough one"
 ALL_PANELS = "charts machines"
@@ -62,7 +63,7 @@ class Visitor:
         self.errors: list[str] = []
         tab_logs.append(TabLog(page))
         page.context.set_default_timeout(WAIT_MAX_S * 1000)
-        page.add_init_script(path=Path(__file__).with_name("lab_control.js"))
+        page.add_init_script(path=LAB_CONTROL)
         page.on("pageerror", lambda error: self.errors.append(f"page: {error}"))
         page.on("console", self._on_console)
 
@@ -361,3 +362,15 @@ def replace_text(editor: Locator, text: str) -> None:
         editor.page.keyboard.insert_text(text)
     else:
         editor.press("Delete")
+
+
+def open_terminal(visit: Visit, lang: str = "en", **more: object) -> Visitor:
+    """Open a lab and focus its terminal."""
+    learner = visit(lang, panels="terminal", **more).open_lab()
+    if more.get("is_mobile"):
+        learner.page.locator("[data-opens=terminal]").tap()
+    learner.page.locator("#terminal").scroll_into_view_if_needed()
+    expect(learner.page.locator("#terminal textarea")).to_be_attached()
+    learner.page.locator("#terminal textarea").focus()
+    learner.wait_for_prompt()
+    return learner

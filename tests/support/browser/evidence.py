@@ -8,9 +8,9 @@ from pathlib import Path
 
 from playwright.sync_api import Error, Page, WebSocket
 
-from tests.browser.limits import SCREENSHOT_MAX_S
+from tests.support.browser.limits import SCREENSHOT_MAX_S
 
-FAILURES = Path(__file__).with_name("failures")
+FAILURES = Path(__file__).parents[2] / "browser" / "failures"
 
 
 class TabLog:

@@ -9,7 +9,7 @@ from typing import Any
 import redis
 
 from clusterlab.runtime import keys
-from tests.browser.limits import WAIT_MAX_S
+from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
 from tests.support.server.running import TEST_SETTINGS, Site
 
@@ -43,3 +43,9 @@ class BrowserSite(Site):
     def end(self) -> None:
         super().end()
         self._tmpdir.cleanup()
+
+
+def update_latest(site: Site, table: str, changes: str) -> None:
+    """Change a table's newest row, to set up what an earlier release would have stored."""
+    with closing(sqlite3.connect(site.folder / "clusterlab.sqlite3", timeout=WAIT_MAX_S)) as db, db:
+        db.execute(f"UPDATE {table} SET {changes} WHERE id = (SELECT MAX(id) FROM {table})")

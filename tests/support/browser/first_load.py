@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import Request
 
-from tests.browser.visitor import Visitor
+from tests.support.browser.visitor import Visitor
 
 REQUESTS_MAX = 20
 KIB_MAX = 305

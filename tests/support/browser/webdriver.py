@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from tests.browser.limits import WAIT_MAX_S
+from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.server.running import free_port
 
 ENTER = "\ue007"

@@ -8,7 +8,7 @@ from itertools import cycle
 
 from playwright.sync_api import expect
 
-from tests.browser.visitor import Visitor
+from tests.support.browser.visitor import Visitor
 
 KEY_TOWARD = """(target) => {
   if (target === document.activeElement) return "";

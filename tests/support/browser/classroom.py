@@ -5,7 +5,7 @@ import uuid
 
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import Visit, Visitor
+from tests.support.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
 
 

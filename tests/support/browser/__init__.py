@@ -1,0 +1,1 @@
+"""Helpers for testing pages: page objects, browsers and the site that they visit."""
