@@ -65,8 +65,7 @@ def check_the_cursor_stays_visible_when_the_editor_shrinks(learner: Visitor) -> 
 
 
 def test_a_lessons_gap_must_be_filled_and_takes_what_the_learner_types(visit: Visit) -> None:
-    player = CoursePlayer(visit("en", bypass_csp=True), "debug-a-pod")
-    player.skip_to("sidecar")
+    player = CoursePlayer(visit("en", bypass_csp=True), "debug-a-pod", at="sidecar")
     assert "sidecar/do" in player.positions()
     editor = player.page.locator("#editor")
     line = editor.locator(".cm-activeLine")
@@ -96,8 +95,7 @@ def check_a_tap_in_a_gap_selects_all_of_it(learner: Visitor) -> None:
 
 
 def test_a_commands_gap_must_be_filled_and_takes_what_the_learner_types(visit: Visit) -> None:
-    player = CoursePlayer(visit("en", bypass_csp=True), "debug-a-pod")
-    player.skip_to("cpu")
+    player = CoursePlayer(visit("en", bypass_csp=True), "debug-a-pod", at="cpu")
     assert "cpu/do" in player.positions()
     terminal = player.page.locator("#terminal")
 

@@ -4,7 +4,6 @@ import pytest
 from playwright.sync_api import Route, expect
 
 from clusterlab.content.lessons.registry import all_lessons
-from tests.support.browser.browser_site import update_latest
 from tests.support.browser.learner import Learner
 from tests.support.browser.visitor import Visit, replace_text
 
@@ -56,10 +55,8 @@ def check_reset_keeps_an_unsaved_edit(learner: Learner, text: str) -> None:
 
 
 def test_reset_and_undo_keep_the_learners_file(visit: Visit) -> None:
-    learner = Learner(visit(), "change-a-configmap")
+    learner = Learner(visit(), "change-a-configmap", at="connect/do")
     page, editor = learner.page, learner.page.locator("#editor .cm-content")
-    update_latest(learner.visitor.site, "lessons_run", "step = 'connect', phase = 'do'")
-    page.reload()
     expect(editor).to_contain_text("{name: shop}")
     solved = all_lessons()[learner.lesson].files["web-right.yaml"]
     # The first new pod completes the task, and then the rollout stalls.
@@ -90,10 +87,8 @@ def test_undo_looks_past_a_command_that_failed(visit: Visit) -> None:
 
 
 def test_a_lost_try_refuses_commands_and_can_be_tried_again(visit: Visit) -> None:
-    learner = Learner(visit(), "a-node-dies")
+    learner = Learner(visit(), "a-node-dies", at="told/rule")
     visitor, page = learner.visitor, learner.page
-    update_latest(visitor.site, "lessons_run", "step = 'told', phase = 'rule'")
-    page.reload()
     learner.press_continue("rule")
     page.locator("[data-power=worker-3]").click()
     again = learner.column.get_by_role("button", name="Try again")
@@ -125,10 +120,8 @@ def test_the_terminal_works_although_its_first_request_is_never_answered(visit: 
 
 
 def test_try_again_leaves_the_reason_for_the_lost_try_in_view(visit: Visit) -> None:
-    learner = Learner(visit(width=1366, height=650), "node-autoscaling")
+    learner = Learner(visit(width=1366, height=650), "node-autoscaling", at="reserve/do")
     visitor, page = learner.visitor, learner.page
-    update_latest(visitor.site, "lessons_run", "step = 'reserve', phase = 'do'")
-    page.reload()
     expect(page.locator("#editor .cm-content")).to_contain_text("replicas")
     page.get_by_role("tab", name="Terminal").click()
     visitor.enter_command("kubectl scale deployment spare --replicas=8")

@@ -3,7 +3,6 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browser.browser_site import update_latest
 from tests.support.browser.course_player import CoursePlayer
 from tests.support.browser.visitor import Visit
 
@@ -34,10 +33,8 @@ def test_localhost_only_reaches_a_container_in_the_same_pod(visit: Visit) -> Non
 
 
 def test_selecting_a_raffle_pod_three_times_wins_its_bicycle(visit: Visit) -> None:
-    player = open_lesson(visit, "two-programs-one-address")
+    player = CoursePlayer(visit(), "two-programs-one-address", at="copies/do")
     page = player.page
-    update_latest(player.visitor.site, "lessons_run", "step = 'copies', phase = 'do'")
-    page.reload()
     expect(page.get_by_text("Select a pod to take a ticket")).to_be_visible()
 
     page.locator("#diagram [data-place=raffle]").click(click_count=3)

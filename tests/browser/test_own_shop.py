@@ -4,7 +4,6 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.browser_site import update_latest
-from tests.support.browser.course_player import POST_ACTION
 from tests.support.browser.learner import Learner
 from tests.support.browser.visitor import Visit
 from tests.support.server.lesson_steps import BAKERY
@@ -42,7 +41,7 @@ def test_going_back_from_the_ending_leaves_the_challenges_dockerfile_behind(visi
     page, editor = learner.page, learner.page.locator("#editor .cm-content")
     for step, phase in (("pack", "after"), ("page", "after"), ("told", "rule")):
         update_latest(learner.visitor.site, "lessons_run", f"step = '{step}', phase = '{phase}'")
-        page.evaluate(POST_ACTION, [f"{page.url}/act", {"do": "next", "at": f"{step}/{phase}"}])
+        learner.act(do="next", at=f"{step}/{phase}")
     page.reload()
     expect(learner.column).to_contain_text("shop.local/menu")
     learner.wait_for_server()

@@ -53,10 +53,11 @@ def test_the_inspector_shows_the_autoscalers_formula_after_a_load_change(visit: 
 
 
 def test_the_lessons_slider_changes_the_formula(visit: Visit):
-    player = CoursePlayer(visit("en", scheme="light", bypass_csp=True), "it-scales-itself")
+    player = CoursePlayer(
+        visit("en", scheme="light", bypass_csp=True), "it-scales-itself", at="wish"
+    )
     page = player.page
     slider = page.get_by_role("slider", name="Customers")
-    player.skip_to("wish")
     for at in player.positions():
         if at == "rush/do":
             break

@@ -6,7 +6,6 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.browser_site import update_latest
-from tests.support.browser.learner import Learner
 from tests.support.browser.visitor import PHONE, Visit, Visitor, open_terminal
 
 pytestmark = pytest.mark.slow
@@ -390,7 +389,7 @@ def test_a_phone_shows_a_hidden_commands_error_and_offers_a_first_file(visit: Vi
     learner = visit(**PHONE)
     page = learner.page
     # This edition's challenge has a slider with a hidden command, and no files.
-    Learner(learner)
+    learner.submit("/lesson/a-node-dies/start", play="1")
     update_latest(learner.site, "lessons_run", "edition = 1")
     page.goto(learner.site.url)
     page.locator(".path li", has_text="A node dies").get_by_role("button").tap()

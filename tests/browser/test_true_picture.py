@@ -83,8 +83,7 @@ def test_details_and_the_terminal_leave_room_for_every_worker_in_a_stuck_rollout
 
 
 def test_a_screen_reader_is_no_longer_told_to_start_once_the_wait_has_started(visit):
-    player = CoursePlayer(visit(), "a-node-dies")
-    player.skip_to("reboot")
+    player = CoursePlayer(visit(), "a-node-dies", at="reboot")
     assert "reboot/do" in player.positions()
     player.page.get_by_role("tab", name="Terminal").click()
     player.visitor.enter_command("sed -i 's/___/90/' pay.yaml; kubectl apply -f pay.yaml")

@@ -190,9 +190,8 @@ def test_the_instruction_and_the_picture_stay_above_a_phones_keyboard(visit):
 
 
 def test_a_phones_editor_scrolls_to_the_field_that_the_feedback_names(visit):
-    player = CoursePlayer(visit(**SMALL_PHONE), "the-way-in-from-outside")
+    player = CoursePlayer(visit(**SMALL_PHONE), "the-way-in-from-outside", at="own")
     page = player.page
-    player.skip_to("own")
     assert "own/do" in player.positions()
     page.get_by_role("button", name="Edit the file").tap()
     page.get_by_role("tab", name="Editor").tap()

@@ -3,19 +3,12 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.browser.browser_site import update_latest
 from tests.support.browser.learner import Learner
-from tests.support.browser.visitor import Visit, Visitor, replace_text
+from tests.support.browser.visitor import Visit, replace_text
 
 pytestmark = pytest.mark.slow
 
 PHONE = {"width": 390, "height": 664, "has_touch": True, "is_mobile": True, "bypass_csp": True}
-
-
-def open_task(visitor: Visitor, step: str) -> Page:
-    update_latest(visitor.site, "lessons_run", f"step = '{step}', phase = 'do'")
-    visitor.page.reload()
-    return visitor.page
 
 
 def tap(page: Page, *choices: str) -> None:
@@ -26,8 +19,10 @@ def tap(page: Page, *choices: str) -> None:
 
 
 def test_a_mistake_shows_in_the_preview_and_is_explained_once_at_its_line(visit: Visit) -> None:
-    learner = Learner(visit(width=1366, height=650, bypass_csp=True), "you-only-say-how-many")
-    page = open_task(learner.visitor, "list")
+    learner = Learner(
+        visit(width=1366, height=650, bypass_csp=True), "you-only-say-how-many", at="list/do"
+    )
+    page = learner.page
     preview, note = page.locator("#preview"), page.locator("[data-line-note]")
     editor = page.locator("#editor .cm-content")
     containers = preview.locator("[data-planned=pod]").first.locator("[data-planned=container]")
@@ -43,7 +38,7 @@ def test_a_mistake_shows_in_the_preview_and_is_explained_once_at_its_line(visit:
     expect(page.get_by_text("starts another container")).to_have_count(1)
     assert learner.visitor.axe_violations() == []
 
-    open_task(learner.visitor, "write")
+    learner.jump_to("write/do")
     expect(page.locator("[data-example] pre")).to_contain_text("name: search")
     replace_text(editor, "kind: Deployment\nspec:\n  replicas: 2000000000")
     expect(preview).to_contain_text("2,000,000,000 pods")
@@ -67,8 +62,8 @@ def test_applying_a_service_replaces_its_preview_with_the_live_picture(visit: Vi
 
 
 def test_a_phone_builds_a_path_with_one_tap_for_each_value(visit: Visit) -> None:
-    learner = Learner(visit(**PHONE), "the-way-in-from-outside")
-    page = open_task(learner.visitor, "second")
+    learner = Learner(visit(**PHONE), "the-way-in-from-outside", at="second/do")
+    page = learner.page
     page.get_by_role("button", name="Edit the file").tap()
     expect(page.get_by_role("list", name="Ports and labels")).to_contain_text("pay :80")
     expect(page.locator("[data-build]")).to_be_disabled()

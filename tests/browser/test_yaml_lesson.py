@@ -3,7 +3,6 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browser.browser_site import update_latest
 from tests.support.browser.learner import Learner
 from tests.support.browser.visitor import Visit, replace_text
 
@@ -20,22 +19,18 @@ def fill_gap(page, text):
 
 
 def test_a_labs_file_is_applied_from_the_editor_and_not_offered_back_later(visit: Visit) -> None:
-    learner = Learner(visit(), "you-only-say-how-many")
+    learner = Learner(visit(), "you-only-say-how-many", at="list/do")
     page = learner.page
-    update_latest(learner.visitor.site, "lessons_run", "step = 'list', phase = 'do'")
-    page.reload()
 
     fill_gap(page, "- {name: search, image: shop.local/search:1.0}")
     page.locator("[data-apply]").click()
 
     expect(learner.column).to_have_attribute("data-at", "list/after")
 
-    update_latest(learner.visitor.site, "lessons_run", "step = 'desired', phase = 'rule'")
-    page.reload()
+    learner.jump_to("desired/rule")
     learner.press_continue("rule")
     learner.wait_for_phase("predict")
-    update_latest(learner.visitor.site, "lessons_run", "step = 'repair', phase = 'after'")
-    page.reload()
+    learner.jump_to("repair/after")
     learner.press_continue("after")
 
     expect(page.get_by_role("button", name="Hint")).to_be_enabled()
@@ -46,10 +41,8 @@ def test_a_labs_file_is_applied_from_the_editor_and_not_offered_back_later(visit
 
 def test_a_phone_keeps_the_file_open_while_the_text_explains_its_keys(visit: Visit) -> None:
     visitor = visit(width=390, height=664, has_touch=True, is_mobile=True)
-    learner = Learner(visitor, "you-only-say-how-many")
+    learner = Learner(visitor, "you-only-say-how-many", at="list/do")
     page = learner.page
-    update_latest(visitor.site, "lessons_run", "step = 'list', phase = 'do'")
-    page.reload()
     page.get_by_role("button", name="Edit the file").tap()
     page.get_by_role("tab", name="Editor").tap()
 
@@ -62,14 +55,11 @@ def test_a_phone_keeps_the_file_open_while_the_text_explains_its_keys(visit: Vis
 
 
 def test_a_challenge_offers_its_own_lost_draft_but_not_an_earlier_steps(visit: Visit) -> None:
-    learner = Learner(visit(), "you-only-say-how-many")
+    learner = Learner(visit(), "you-only-say-how-many", at="list/do")
     page = learner.page
-    update_latest(learner.visitor.site, "lessons_run", "step = 'list', phase = 'do'")
-    page.reload()
     fill_gap(page, "- name: unfinished")
 
-    update_latest(learner.visitor.site, "lessons_run", "step = 'repair', phase = 'after'")
-    page.reload()
+    learner.jump_to("repair/after")
     with page.expect_response(lambda response: "unfinished" in (response.request.post_data or "")):
         learner.press_continue("after")
 
@@ -83,10 +73,8 @@ def test_a_challenge_offers_its_own_lost_draft_but_not_an_earlier_steps(visit: V
 
 
 def test_the_tools_stay_closed_until_the_challenges_lab_is_ready(visit: Visit) -> None:
-    learner = Learner(visit(), "you-only-say-how-many")
+    learner = Learner(visit(), "you-only-say-how-many", at="repair/after")
     page = learner.page
-    update_latest(learner.visitor.site, "lessons_run", "step = 'repair', phase = 'after'")
-    page.reload()
     # The page only hears about the new lab when it polls.
     page.route(
         "**/act",

@@ -1,17 +1,11 @@
 """Plays any lesson in a browser from start to finish."""
 
 import json
-import secrets
 from collections.abc import Iterator
 
 from playwright.sync_api import expect
 
 from tests.support.browser.learner import Learner
-
-POST_ACTION = """async ([url, action]) => {
-  const headers = { "X-CSRFToken": document.querySelector("[name=csrfmiddlewaretoken]").value };
-  await fetch(url, { method: "POST", headers, body: JSON.stringify(action) });
-}"""
 
 
 class CoursePlayer(Learner):
@@ -21,17 +15,6 @@ class CoursePlayer(Learner):
     def position(self) -> str:
         """The position as step/phase or step/phase/stop. It's empty after the last step."""
         return self.column.get_attribute("data-at") or ""
-
-    def skip_to(self, step: str) -> None:
-        """Go to the start of a step. A worker sets up its lab, as it does for a learner who skips a broken step."""
-        sql, latest = self.visitor.site.sql, "id = (SELECT MAX(id) FROM lessons_run)"
-        job = {"id": secrets.token_hex(8), "kind": "rebuild", "subject": step}
-        self.wait_for_server()
-        sql(f"UPDATE lessons_run SET job = ? WHERE {latest}", json.dumps(job))
-        self.page.evaluate(POST_ACTION, [f"/lesson/{self.lesson}/act", {"do": "poll"}])
-        run = f"SELECT step, job FROM lessons_run WHERE {latest}"
-        self.visitor.wait_until(lambda: sql(run)[0][0] == step, lambda: sql(run))
-        self.page.reload()
 
     def positions(self) -> Iterator[str]:
         """Play the lesson, and yield each position at which the page waits for the learner."""
@@ -95,8 +78,7 @@ class CoursePlayer(Learner):
             if not task["draft"]:
                 # An earlier step's command mustn't be offered here.
                 expect(self.page.locator("#column [data-run]")).to_have_count(0)
-            hint = {"do": "hint", "at": at, "n": 3}
-            self.page.evaluate(POST_ACTION, [f"/lesson/{self.lesson}/act", hint])
+            self.act(do="hint", at=at, n=3)
 
     def _run(self, at: str, run: dict) -> None:
         if run["asks"] and self.continue_button.count():

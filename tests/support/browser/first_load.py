@@ -13,15 +13,6 @@ PAGES = ("lab", "lesson")
 LESSON = "a-node-dies"
 
 
-def _start_lesson(visitor: Visitor) -> str:
-    """Start a lesson without rendering a page, which would fill the cache."""
-    page, url = visitor.page, f"{visitor.site.url}/lesson/{LESSON}"
-    page.request.get(url)
-    token = next(each["value"] for each in page.context.cookies() if "csrf" in each["name"])
-    page.request.post(f"{url}/start", form={"csrfmiddlewaretoken": token, "play": "1"})
-    return url
-
-
 def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
     """Open a page and touch nothing. Return each request's URL and compressed size, except for the fonts."""
     page = visitor.page
@@ -29,7 +20,11 @@ def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
     page.on("request", lambda request: requests.append(request))
     # The glossary is the last thing that a page asks for, after a delay.
     with page.expect_request("**/glossary/*"):
-        page.goto(visitor.create_lab() if name == "lab" else _start_lesson(visitor))
+        page.goto(
+            visitor.create_lab()
+            if name == "lab"
+            else visitor.submit(f"/lesson/{LESSON}/start", play="1")
+        )
     page.locator("body:is(.lab, .player):not(.loading)").wait_for()
     sizes: list[tuple[str, int]] = []
     # A file that has just arrived may ask for another.

@@ -4,12 +4,15 @@ A lesson sets its lab's pace and pauses it wherever there's something to read. T
 never for a phase that ends by itself.
 """
 
+import json
+import secrets
 from itertools import cycle
 
 from playwright.sync_api import expect
 
 from tests.support.browser.visitor import Visitor
 
+LATEST_RUN = "id = (SELECT MAX(id) FROM lessons_run)"
 KEY_TOWARD = """(target) => {
   if (target === document.activeElement) return "";
   const [to, from] = [target, document.activeElement].map((each) => each.getBoundingClientRect());
@@ -22,15 +25,57 @@ KEY_TOWARD = """(target) => {
 class Learner:
     """A visitor in a lesson. `column` is the lesson's text beside the diagram."""
 
-    def __init__(self, visitor: Visitor, lesson: str = "a-node-dies") -> None:
+    def __init__(self, visitor: Visitor, lesson: str = "a-node-dies", at: str = "") -> None:
+        """Start a lesson without its cover page.
+
+        If `at` is a step, a worker first sets up that step's lab. A position such as "list/do" is quicker, but
+        keeps the lab that the lesson starts with.
+        """
         self.visitor, self.page, self.lesson = visitor, visitor.page, lesson
         # Both are far from each other, from the middle, and from Hint, which may appear on the left.
         self._tap_places = cycle((0.7, 0.9))
         self.column = self.page.locator("#column")
         self.continue_button = self.column.locator(".main:not(.off)")
-        self.page.goto(f"{visitor.site.url}/lesson/{lesson}")
-        self.page.locator("main form button").first.focus()
-        self.page.keyboard.press("Enter")
+        self.url = visitor.submit(f"/lesson/{lesson}/start", play="1")
+        step, _, phase = at.partition("/")
+        if phase:
+            self._update_run(step=step, phase=phase)
+        elif step:
+            self._rebuild(step)
+        self.page.goto(self.url)
+        self.wait_for_lab()
+
+    def _update_run(self, **fields: str) -> None:
+        changes = ", ".join(f"{name} = ?" for name in fields)
+        self.visitor.site.sql(
+            f"UPDATE lessons_run SET {changes} WHERE {LATEST_RUN}", *fields.values()
+        )
+
+    def _rebuild(self, step: str) -> None:
+        """Run the job that a learner starts by skipping a broken step."""
+        self._update_run(
+            job=json.dumps({"id": secrets.token_hex(8), "kind": "rebuild", "subject": step})
+        )
+        self.act(do="poll")
+        query = f"SELECT step FROM lessons_run WHERE {LATEST_RUN}"
+        self.visitor.wait_for_value(lambda: self.visitor.site.sql(query), [(step,)])
+
+    def act(self, **action: object) -> None:
+        """Send an action to the server, without the page."""
+        token = next(
+            each["value"] for each in self.page.context.cookies() if "csrf" in each["name"]
+        )
+        response = self.page.request.post(
+            f"{self.url}/act", data=action, headers={"X-CSRFToken": token}
+        )
+        assert response.ok, response.text()
+
+    def jump_to(self, position: str) -> None:
+        """Reload at a position such as "list/do", in the same lab."""
+        step, phase = position.split("/")
+        self.wait_for_server()
+        self._update_run(step=step, phase=phase)
+        self.page.reload()
         self.wait_for_lab()
 
     def wait_for_lab(self) -> None:

@@ -182,6 +182,10 @@ class Visitor:
             assert time.monotonic() < deadline, describe()
             self.page.wait_for_timeout(POLL_MS)
 
+    def wait_for_value(self, read: Callable[[], object], expected: object) -> None:
+        """Poll until a function returns a value."""
+        self.wait_until(lambda: read() == expected, lambda: f"expected {expected}, found {read()}")
+
     def wait_for_redraw(self) -> None:
         """Wait until the page has drawn everything that it knows."""
         self.page.evaluate("labControl.drawn()")
