@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.support.browser.classroom import Classroom
 from tests.support.browser.learner import Learner
-from tests.support.browser.visitor import PHONE, Visit
+from tests.support.browser.visitor import PHONE, SETTLE, Visit
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow
@@ -82,6 +82,7 @@ def test_a_cue_switches_every_screen_to_the_apps_view(visit: Visit, site: Site) 
 
     for page in (projector, room.page, phone):
         expect(page.locator("[data-apps] [data-app]")).to_have_count(4)
+    projector.evaluate(SETTLE)
     assert projector.locator("[data-apps]").evaluate(SMALLEST_TEXT_PX) >= 18
     assert projector.locator(".apps-place").evaluate("e => e.scrollHeight <= e.clientHeight")
     room.next("Continue")

@@ -125,7 +125,7 @@ def check_the_same_pods_fly_between_the_views_and_the_choice_survives_a_reload(
 
     apps = show_apps(visitor)
 
-    assert sorted(flown.evaluate("keys => [...keys]")) == sorted(pods)
+    visitor.wait_for_value(lambda: sorted(flown.evaluate("keys => [...keys]")), sorted(pods))
     expect(visitor.node("worker-1")).to_be_hidden()
     page.reload()
     expect(apps.locator("[data-phase]")).to_have_count(len(pods))

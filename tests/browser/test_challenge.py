@@ -147,13 +147,13 @@ def test_a_phone_has_keys_for_yaml(visit: Visit) -> None:
     page.get_by_role("button", name=":", exact=True).tap()
     page.get_by_role("button", name="Indent").tap()
 
-    assert editor.text_content() == "  shop:"
+    visitor.wait_for_value(editor.text_content, "  shop:")
     expect(editor).to_be_focused()
 
     replace_text(editor, "# spec:\n#   replicas: 3")
     page.get_by_role("button", name="Toggle comment").tap()
 
-    assert editor.locator(".cm-line").all_text_contents() == ["spec:", "  replicas: 3"]
+    visitor.wait_for_value(editor.locator(".cm-line").all_text_contents, ["spec:", "  replicas: 3"])
 
 
 def test_reaching_into_a_failed_tests_replay_returns_to_the_lab(visit: Visit) -> None:

@@ -38,6 +38,7 @@ def test_a_fix_is_compared_with_the_failure_and_what_if_goes_back(visit):
 
     fixed.click()
     page.locator("#replay input").fill("10")
+    expect(page.locator("#chaos figure")).to_have_count(2)
     before, now = page.locator("#chaos figure").all()
     expect(before.locator("[data-kind=Service]", has_text="pay")).to_contain_text("failing")
     expect(now).not_to_contain_text("failing")

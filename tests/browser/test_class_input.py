@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.support.browser.classroom import Classroom
-from tests.support.browser.visitor import Visit
+from tests.support.browser.visitor import SETTLE, Visit
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow
@@ -20,6 +20,7 @@ def test_shortcut_letters_work_in_korean_input_mode(visit: Visit, site: Site) ->
     room.next("Start class")
     answer = student.locator("input[value=b]")
     expect(answer).to_be_enabled()
+    student.evaluate(SETTLE)
     press(student, "ㅠ", "KeyB")
     expect(answer).to_be_checked()
 

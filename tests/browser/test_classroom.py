@@ -30,6 +30,7 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     room.next("Start class")
 
     # A fault in the shared lab: everybody sees it, and no learner can undo it.
+    expect(room.page.locator("#next")).to_have_text("Ask")
     room.more("Inject a fault")
     for machine, refusals in (("worker-9", 1), ("worker-2", 0)):
         room.page.get_by_label("Fault or command to run").fill(f"power-off {machine}")
@@ -78,6 +79,7 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     room.press("Bring everyone back")
     tern.page.wait_for_url("**/class/*")
 
+    expect(room.page.locator("#pacing")).to_have_text("Hand out")
     room.more("End class")
     room.page.locator("#confirm").click()
     room.page.wait_for_url("**/results")

@@ -152,6 +152,7 @@ def test_one_control_pauses_and_one_sends_students_to_their_labs(visit: Visit, s
 
     room.press("Pause")
     expect(footer).to_contain_text("Paused")
+    expect(page.locator("body.still")).to_be_attached()
     room.more("Pause all labs")
     expect(footer).to_contain_text("All labs are paused")
     room.press("Resume")

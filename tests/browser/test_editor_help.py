@@ -99,6 +99,7 @@ def test_a_commands_gap_must_be_filled_and_takes_what_the_learner_types(visit: V
     assert "cpu/do" in player.positions()
     terminal = player.page.locator("#terminal")
 
+    expect(terminal).to_contain_text("=cpu=___")
     terminal.locator("textarea").focus()
     player.page.keyboard.press("Control+u")
     player.page.keyboard.type("kubectl get deployments\n")

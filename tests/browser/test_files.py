@@ -174,6 +174,7 @@ def check_vim_keys_write_discard_and_return_to_the_shells_history(learner: Visit
 
     run(learner, "vim list.txt")
     expect(editor).to_be_focused()
+    expect(page.locator(".vim-bar")).to_be_visible()
     page.keyboard.type("ione")
     expect(page.locator(".vim-bar")).to_contain_text("INSERT")
     page.keyboard.press("Escape")
@@ -194,6 +195,8 @@ def check_vim_keys_write_discard_and_return_to_the_shells_history(learner: Visit
     page.keyboard.press("Control+r")
     page.keyboard.type("vi\n")
     page.get_by_role("button", name="Turn off Vim keys").click()
+    expect(page.locator(".vim-bar")).to_be_hidden()
+    expect(editor).to_be_focused()
     page.keyboard.type("dd")
     expect(editor).to_contain_text("ddone")
 
@@ -202,7 +205,9 @@ def check_vim_keys_write_discard_and_return_to_the_shells_history(learner: Visit
     expect(editor).to_be_focused()
     expect(editor.locator(".cm-line")).to_have_text(["ddone", "one", "three", ""])
     page.reload()
-    learner.wait_for_lab().open_editor().press_sequentially(":set ts=2 sw=2 et\n")
+    learner.wait_for_lab().open_editor()
+    expect(page.locator(".vim-bar")).to_be_visible()
+    editor.press_sequentially(":set ts=2 sw=2 et\n")
     expect(page.locator("#editor .said")).to_contain_text("two spaces")
     editor.press("x")
     run(learner, "head -1 list.txt")

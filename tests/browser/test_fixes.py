@@ -42,6 +42,7 @@ def test_a_claim_is_replaced_and_a_policy_gets_a_rule(visit: Visit) -> None:
     expect(highlighted).to_have_text("  storageClassName: fast")
     expect(highlighted).to_be_in_viewport()
     expect(editor).to_contain_text("{…}")
+    expect(editor.locator(".cm-content")).to_be_focused()
     page.keyboard.insert_text("standard")
     editor.locator(".apply").click()
     editor.get_by_role("button", name="Delete and create again").wait_for()

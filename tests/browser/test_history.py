@@ -1,6 +1,7 @@
 """Reloading, joining late and looking back all show the same history."""
 
 import re
+from functools import partial
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -45,7 +46,7 @@ def check_the_story_is_the_same_after_a_reload_and_for_a_late_viewer(
     late = visit(panels=ALL_PANELS).open_lab(page.url)
 
     for each in (learner, late):
-        assert story_lines(each.page) == before
+        each.wait_for_value(partial(story_lines, each.page), before)
         expect_outage_in_charts(each.page)
         # A long timeline drops marks that are close together, but never all of them.
         expect(each.page.locator("#timeline [data-term=mark-bad]").first).to_be_attached()

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.support.browser.visitor import Visit, Visitor
+from tests.support.browser.visitor import SETTLE, Visit, Visitor
 
 pytestmark = pytest.mark.slow
 
@@ -14,6 +14,7 @@ GAP_MAX_PX = 20
 
 def expect_beside(card: Locator, subject: Locator) -> None:
     expect(card).to_be_in_viewport(ratio=0.99)
+    card.page.evaluate(SETTLE)
     boxes = [box for box in (card.bounding_box(), subject.bounding_box()) if box]
     left, right = sorted(boxes, key=lambda box: box["x"])
     assert 0 < right["x"] - left["x"] - left["width"] < GAP_MAX_PX

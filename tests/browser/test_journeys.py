@@ -142,6 +142,7 @@ def test_a_learner_solves_a_task_with_a_hint_and_live_checks(visit: Visit) -> No
     page = visitor.page
     page.goto(visitor.submit("/tasks/start", mode="practice", task="fix-a-service"))
     task = page.get_by_role("region", name="Fix a Service")
+    expect(task.locator("#task-text > p code")).to_have_count(4)
     namespace, _, url, app = task.locator("#task-text > p code").all_inner_texts()
     port = url.rpartition(":")[2]
 
@@ -171,7 +172,7 @@ spec: {{ports: [{{port: {port}, targetPort: 80}}], selector: {{app: {app}}}}}"""
 
     page.get_by_role("tab", name="Terminal").click()
     visitor.enter_command(f"kubectl edit service {app} -n {namespace}")
-    page.locator("#editor .cm-line", has_text=re.compile("^metadata:")).click()
+    page.locator("#editor .cm-line", has_text=re.compile("^metadata:$")).click()
     page.keyboard.press("End")
     page.keyboard.insert_text("\n  finalizers: [example.com/keep]")
     page.locator("#editor .apply").click()

@@ -32,7 +32,7 @@ def test_a_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     assert learner.focused_text() == "제출"
     learner.press("Enter")
     learner.wait_for_task()
-    assert learner.focused_text().startswith("worker-3의 전원을 꺼 보세요.")
+    expect(learner.page.locator(":focus")).to_have_text(re.compile("^worker-3의 전원을 꺼 보세요"))
     learner.press("Tab")
     expect(learner.page.locator("[data-power=worker-3]")).to_be_focused()
     learner.press("Enter")
@@ -241,6 +241,8 @@ def test_an_explanation_points_to_the_output_that_it_is_about(visit: Visit) -> N
       const [range] = CSS.highlights.get("evidence");
       return [range.toString(), range.getBoundingClientRect().right <= innerWidth];
     }"""
+    page.wait_for_function("() => CSS.highlights.get('evidence')?.size")
+    visitor.wait_for_redraw()
     text, is_in_view = page.evaluate(read)
     assert re.fullmatch(r"shop .* worker-\d", text)
     assert is_in_view

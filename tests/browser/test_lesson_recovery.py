@@ -63,7 +63,7 @@ def test_reset_and_undo_keep_the_learners_file(visit: Visit) -> None:
     check_reset_keeps_an_unsaved_edit(learner, solved.replace("replicas: 3", STALLED))
 
     page.locator("[data-apply]").click()
-    expect(learner.column).to_have_attribute("data-at", "connect/run", timeout=60_000)
+    expect(learner.column).to_have_attribute("data-at", "connect/run")
     learner.column.get_by_role("button", name="Undo", exact=True).click()
 
     expect(learner.column).to_have_attribute("data-at", "connect/do")

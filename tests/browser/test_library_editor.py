@@ -69,7 +69,7 @@ def test_text_survives_a_reload_a_second_tab_and_an_expired_session(
     page.unroute("**/check")
     press(page, "Check")
     page.locator("#problems button").click()
-    assert page.evaluate("getSelection().toString()") == "typo: 1"
+    visitor.wait_for_value(lambda: page.evaluate("getSelection().toString()"), "typo: 1")
 
     text = page.request.get(f"{page.url}/download").text()
     assert text.endswith("# first\ntypo: 1\n")

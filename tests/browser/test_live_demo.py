@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from tests.support.browser.classroom import Classroom
 from tests.support.browser.console_lab import MANIFEST, ConsoleLab
-from tests.support.browser.visitor import replace_text
+from tests.support.browser.visitor import SETTLE, replace_text
 
 pytestmark = pytest.mark.slow
 
@@ -91,6 +91,7 @@ def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused
     room.press("Yes or no")
     expect(room.page.locator("#question")).to_contain_text("A Yes B No")
     phone.locator(".answer").first.click()
+    expect(phone.locator("#column")).to_contain_text("Answer submitted")
     main = room.page.locator("#next")
     for label in ("Close", "Show"):
         expect(main).to_contain_text(label)
@@ -104,6 +105,7 @@ def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused
     room.page.locator("#confirm").click()
     task = phone.locator("#class-bar .task")
     expect(task).to_be_visible()
+    phone.evaluate(SETTLE)
     assert task.evaluate("task => task.scrollHeight - task.clientHeight") <= 1
     room.press("Pause all labs")
     expect(phone.get_by_text("Look at the projector.")).to_be_in_viewport()

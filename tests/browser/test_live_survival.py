@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.support.browser.classroom import Classroom
 from tests.support.browser.console_lab import ConsoleLab
+from tests.support.browser.visitor import SETTLE
 
 pytestmark = pytest.mark.slow
 
@@ -17,6 +18,7 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
     lab.get_by_role("button", name="Run the chaos test").click()
     lab.locator("td[data-status=failed] button").first.click()
     lab.locator("#replay input").fill("10")
+    page.evaluate(SETTLE)
     for screen in (projector, student.page):
         expect(screen.locator("#chaos figure")).to_be_visible()
         expect(screen.locator("#chaos footer time")).to_have_text(

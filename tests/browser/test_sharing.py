@@ -131,7 +131,7 @@ def check_the_projector_has_large_text_and_follows_a_remote(teacher: Visitor) ->
     teacher.sync()
     page.keyboard.press("PageUp")
     expect(past.get_by_role("status")).to_contain_text("pay")
-    assert small_texts() == []
+    teacher.wait_for_value(small_texts, [])
     blank = page.locator("main > div > button")
     page.keyboard.press("b")
     expect(blank).to_be_visible()

@@ -95,7 +95,7 @@ def check_pods_are_as_wide_as_their_requests_only_while_one_does_not_fit(learner
     assert widths()["web"] == pytest.approx(widths()["pay"] * 400 / 250, abs=3)
     learner.kubectl("delete pod hungry")
     expect(page.locator("[data-wanted]")).to_have_count(0)
-    assert widths() == equal
+    learner.wait_for_value(widths, equal)
 
 
 def check_the_picture_is_one_tab_stop(learner: Visitor) -> None:
@@ -118,17 +118,19 @@ def check_requests_reach_a_pod_stop_at_its_dead_node_and_find_its_replacement(
     page = learner.page
     wires = page.locator("path[data-service='default/pay']")
     outcome = "[each.dataset.to, each.dataset.wire]"
-    assert read_all(wires, outcome) == [["worker-3", "served"]]
+    learner.wait_for_value(lambda: read_all(wires, outcome), [["worker-3", "served"]])
 
     page.get_by_role("button", name="Power off worker-3").click()
     learner.advance(5)
-    assert read_all(wires, outcome) == [["worker-3", "failed"]]
+    learner.wait_for_value(lambda: read_all(wires, outcome), [["worker-3", "failed"]])
     expect(page.locator("[data-caption]")).to_contain_text("worker-3")
     expect(page.locator("[data-node=worker-3] [data-countdown]")).to_contain_text(COUNTDOWN)
 
     learner.advance(420)
     host = page.locator("[data-node]:has([data-phase=ok][data-key^='default/pay-'])")
-    assert read_all(wires, outcome) == [[host.get_attribute("data-node"), "served"]]
+    learner.wait_for_value(
+        lambda: read_all(wires, outcome), [[host.get_attribute("data-node"), "served"]]
+    )
 
 
 def check_a_small_laptop_fits_a_new_node_and_many_more_pods(learner: Visitor) -> None:

@@ -36,7 +36,7 @@ VIRTUAL_NODES = """() => {
 
 
 def expect_all_in_view(locator, at_least):
-    assert locator.count() >= at_least
+    expect(locator.nth(at_least - 1)).to_be_attached()
     for each in locator.all():
         expect(each).to_be_in_viewport(ratio=0.99)
 
@@ -115,6 +115,7 @@ def test_the_divider_moves_and_the_next_lab_remembers_the_width_and_the_panels(v
     page.get_by_role("button", name="Terminal").click()
     page.get_by_role("switch", name="Details").click()
     learner.from_menu("#show-charts").click()
+    expect(page.get_by_role("img", name="Requests per second")).to_be_visible()
     before = tools.bounding_box()
 
     drag(page, "Resize the columns", 100, 0)
@@ -126,9 +127,9 @@ def test_the_divider_moves_and_the_next_lab_remembers_the_width_and_the_panels(v
     assert tools.bounding_box()["width"] == pytest.approx(before["width"] + 100, abs=2)
     divider = page.get_by_role("separator", name="Resize the columns")
     divider.press("Enter")
-    assert tools.bounding_box() == before
+    learner.wait_for_value(tools.bounding_box, before)
     divider.press("ArrowLeft")
-    assert tools.bounding_box()["width"] < before["width"]
+    learner.wait_until(lambda: tools.bounding_box()["width"] < before["width"], tools.bounding_box)
     learner.resize(900, 700)
     page.locator("#speed summary").click()
     expect(page.get_by_role("button", name="Step to the next event")).to_be_in_viewport(ratio=1)

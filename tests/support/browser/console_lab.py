@@ -4,6 +4,8 @@ import re
 
 from playwright.sync_api import expect
 
+from tests.support.browser.visitor import SETTLE
+
 MANIFEST = """apiVersion: v1
 kind: Secret
 metadata: {name: db}
@@ -37,6 +39,7 @@ class ConsoleLab:
         if not self.area.locator("[data-present]").count():
             self.area.locator("[data-tab=terminal]").click()
         elif not self.area.locator("#terminal").count():
+            self.page.evaluate(SETTLE)
             self.page.keyboard.press("/")
         self.area.locator("#terminal textarea").focus()
         self.page.keyboard.insert_text(line)

@@ -141,8 +141,8 @@ globalThis.labControl = (() => {
     },
   };
 
-  /** The page draws in an animation frame callback, which is certain to have run once the next frame begins. */
-  const drawn = () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  /** The page draws in one animation frame. Preact runs the effects, which add key handlers, in a timer after the next. */
+  const drawn = () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve))));
 
   return {
     lab,

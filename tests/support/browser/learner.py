@@ -10,7 +10,7 @@ from itertools import cycle
 
 from playwright.sync_api import expect
 
-from tests.support.browser.visitor import Visitor
+from tests.support.browser.visitor import SETTLE, Visitor
 
 LATEST_RUN = "id = (SELECT MAX(id) FROM lessons_run)"
 KEY_TOWARD = """(target) => {
@@ -79,8 +79,9 @@ class Learner:
         self.wait_for_lab()
 
     def wait_for_lab(self) -> None:
-        """Wait for the diagram."""
+        """Wait for the diagram and its fonts."""
         self.page.locator("body.player:not(.loading)").wait_for(state="attached")
+        self.page.evaluate(SETTLE)
 
     def wait_for_phase(self, phase: str) -> None:
         """Wait until a phase has started."""

@@ -31,7 +31,12 @@ WATCH_FOR_TEXT = """([selector, text]) => {
   }).observe(document, { subtree: true, childList: true, characterData: true, attributes: true });
   return seen;
 }"""
+# A popup may have loaded before it got lab_control.js.
+SETTLE = "document.fonts.ready.then(() => globalThis.labControl?.drawn())"
 RUN_AXE = """async () => {
+  // Text has too little contrast while it fades in.
+  const fades = document.getAnimations().filter((each) => each.playState === "running" && each.effect.getComputedTiming().endTime <= 2000);
+  await Promise.allSettled(fades.map((each) => each.finished));
   const { violations } = await axe.run({ resultTypes: ["violations"] });
   return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 160)} ${nodes[0].failureSummary}`);
 }"""
@@ -47,6 +52,7 @@ def axe_violations(page: Page) -> list[str]:
     """Run axe. It's only added to a page once, because a second run of the same copy is faster."""
     if not page.evaluate("'axe' in window"):
         page.evaluate(Axe().axe_script)
+    page.evaluate(SETTLE)
     return list(page.evaluate(RUN_AXE))
 
 
@@ -126,7 +132,7 @@ class Visitor:
     def wait_for_lab(self) -> "Visitor":
         """Wait for the diagram and its fonts. The fallback fonts have different sizes."""
         self.page.locator("body.lab:not(.loading) #scene [data-kind=Node]").first.wait_for()
-        self.page.evaluate("document.fonts.ready.then(() => {})")
+        self.page.evaluate(SETTLE)
         return self
 
     def share_link(self, role: str) -> str:
