@@ -6,7 +6,8 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
-from tests.support.browser.screen_checker import open_gallery_page
+from tests.support.browser.evidence import TabLog, save_evidence, tab_logs
+from tests.support.browser.screen_checker import UNPAINTED, open_gallery_page
 from tools.gallery.hard_cases import CASES
 from tools.gallery.server import serve_gallery
 
@@ -48,19 +49,23 @@ def gallery_url() -> Iterator[str]:
 
 
 @pytest.fixture
-def open_gallery(browser: Browser, gallery_url: str) -> Iterator[OpenGallery]:
+def open_gallery(
+    request: pytest.FixtureRequest, browser: Browser, gallery_url: str
+) -> Iterator[OpenGallery]:
     """Return a function that opens the gallery on a screen and in a language. Any page error fails the test."""
     pages: list[Page] = []
     errors: set[str] = set()
 
     def open_page(screen: str, language: str) -> Page:
         pages.append(open_gallery_page(browser, f"{gallery_url}/{language}/", screen, errors))
+        tab_logs.append(TabLog(pages[-1]))
         return pages[-1]
 
     yield open_page
+    evidence = save_evidence(request.node.name) if errors else ""
     for page in pages:
         page.close()
-    assert not errors
+    assert not errors, evidence
 
 
 def show(page: Page, lesson: str, position: str) -> None:
@@ -111,14 +116,20 @@ def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
 ) -> None:
     page = open_gallery("laptop", language)
     page.evaluate("theme => (document.documentElement.dataset.theme = theme)", theme)
+    hidden = page.add_style_tag(content=UNPAINTED)
 
     problems = {
-        f"{case} on a {screen}": found
+        (case, screen): found
         for case in CASES
         for screen, size in STAGES.items()
         if (found := page.evaluate("place => gallery.checkCase(...place)", [case, size]))
     }
 
+    hidden.evaluate("style => style.remove()")
+    if problems:
+        # The screenshot then shows the first problem.
+        case, screen = next(iter(problems))
+        page.evaluate("place => gallery.showCase(...place)", [case, STAGES[screen]])
     assert problems == {}
     for case in ("dead-node", "no-quorum", "broken-rollout"):
         page.evaluate("place => gallery.showCase(...place)", [case, STAGES["laptop"]])

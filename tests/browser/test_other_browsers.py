@@ -1,10 +1,12 @@
 """One journey in Firefox and in WebKit, Safari's engine: a node failure, a lesson and a task."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
+from tests.support.browser.evidence import tab_logs
 from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.browser.visitor import LAB_CONTROL
 from tests.support.browser.webdriver import ENTER, Driver, launch
@@ -34,6 +36,7 @@ def driver(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> Iterat
     if programs is None:
         pytest.skip(f"{request.param} or its driver isn't installed. Run: python -m tools.machine")
     with launch(request.param, *programs, tmp_path) as window:
+        tab_logs.append(window)
         yield window
 
 
@@ -93,8 +96,14 @@ def solve_a_task(driver: Driver) -> None:
     driver.wait_for("[role=status]", "Solved!")
 
 
+def check_a_failure_would_leave_evidence(driver: Driver, stem: Path) -> None:
+    driver.save(stem)
+    assert stem.with_suffix(".png").read_bytes().startswith(b"\x89PNG")
+    assert re.search(r"(?s)sent: .*expose.*received: ", stem.with_suffix(".log").read_text("utf-8"))
+
+
 def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
-    driver: Driver, site: Site
+    driver: Driver, site: Site, tmp_path: Path
 ) -> None:
     driver.open(site.url)
     driver.wait_for(".term", then=IS_DOTTED)
@@ -106,3 +115,4 @@ def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
 
     driver.open(f"{site.url}/tasks")
     solve_a_task(driver)
+    check_a_failure_would_leave_evidence(driver, tmp_path / "tab")

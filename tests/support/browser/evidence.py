@@ -5,6 +5,7 @@ import shutil
 import zlib
 from datetime import datetime
 from pathlib import Path
+from typing import Protocol
 
 from playwright.sync_api import Error, Page, WebSocket
 
@@ -44,15 +45,28 @@ class TabLog:
                 print(at.time().isoformat("milliseconds"), f"{label}:", text, file=log)
 
 
-tab_logs: list[TabLog] = []
+class Tab(Protocol):
+    """A tab in any browser."""
+
+    def save(self, stem: Path) -> None:
+        """Write its screenshot and its log."""
+
+
+tab_logs: list[Tab] = []
 """The tabs of the test that's running."""
+
+
+def create_folder(test_name: str) -> Path:
+    """Return an empty folder for a test's evidence."""
+    folder = FAILURES / re.sub(r"\W+", "-", test_name).strip("-")
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    return folder
 
 
 def save_evidence(test_name: str) -> str:
     """Save every tab, and return a sentence that says where."""
-    folder = FAILURES / re.sub(r"\W+", "-", test_name).strip("-")
-    shutil.rmtree(folder, ignore_errors=True)
-    folder.mkdir(parents=True)
+    folder = create_folder(test_name)
     for number, tab in enumerate(tab_logs, 1):
         tab.save(folder / f"tab-{number}")
     return f"Screenshots and socket logs are in {folder}"

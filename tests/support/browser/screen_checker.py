@@ -12,10 +12,11 @@ from typing import Any
 import msgspec
 from django.http import HttpRequest, HttpResponse
 from django.urls import path, re_path
-from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
+from playwright.sync_api import Browser, Error, Page, ViewportSize, sync_playwright
 
 from clusterlab.content.languages import LANGUAGES
 from tests.support.browser.chromium import CHROMIUM_FLAGS
+from tests.support.browser.evidence import TabLog, create_folder
 from tests.support.browser.limits import WAIT_MAX_S
 from tools.gallery.server import serve_gallery
 
@@ -26,6 +27,8 @@ SCREENS: dict[str, ViewportSize] = {
 Layout = tuple[str, str]
 """A screen and a language."""
 LAYOUTS: list[Layout] = list(product(SCREENS, LANGUAGES))
+UNPAINTED = "body:not([data-painted]) { opacity: 0 }"
+"""Most checks need the layout, but not the pixels."""
 OTHER_PICTURE = {"drawing": "<p>Another lesson's picture, which that lesson's test draws.</p>"}
 
 
@@ -38,6 +41,16 @@ def open_gallery_page(browser: Browser, url: str, screen: str, errors: set[str])
     page.goto(url)
     page.get_by_role("heading", name="PowerButton").wait_for()
     return page
+
+
+@contextmanager
+def painted(page: Page) -> Iterator[None]:
+    """Undo `UNPAINTED`, for a screenshot or a check of contrast."""
+    page.evaluate("document.body.dataset.painted = ''")
+    try:
+        yield
+    finally:
+        page.evaluate("delete document.body.dataset.painted")
 
 
 class ScreenChecker:
@@ -63,12 +76,29 @@ class ScreenChecker:
             for (name, learner), language in product(names.items(), LANGUAGES)
         }
         self.errors.clear()
-        found = [
-            each
-            for name in names
-            for each in self.thread.submit(self._draw, name, layouts).result()
+        return self.thread.submit(self._check, lesson, list(names), layouts).result()
+
+    def _check(self, lesson: str, names: list[str], layouts: list[Layout]) -> list[str]:
+        try:
+            problems = [each for name in names for each in self._draw(name, layouts)]
+        except (AssertionError, Error) as failure:
+            failure.add_note(self._save_screenshots(lesson, layouts))
+            raise
+        lines = [
+            *self.errors,
+            *(f"{' '.join(layout)}, {at}: {text}" for layout, _, at, text in problems),
         ]
-        return [*self.errors, *found]
+        if problems:
+            layout, name, at, _ = problems[0]
+            self.pages[layout].evaluate("place => gallery.showScreen(...place)", [name, at])
+        return lines and [*lines, self._save_screenshots(lesson, layouts)]
+
+    def _save_screenshots(self, lesson: str, layouts: list[Layout]) -> str:
+        folder = create_folder(lesson)
+        for layout in layouts:
+            with painted(self.pages[layout]):
+                TabLog(self.pages[layout]).save(folder / "-".join(layout))
+        return f"Screenshots are in {folder}"
 
     def open_pages(self, stack: ExitStack, binary: str, url: str) -> None:
         playwright = stack.enter_context(sync_playwright())
@@ -76,12 +106,12 @@ class ScreenChecker:
         stack.callback(browser.close)
         for screen, language in LAYOUTS:
             page = open_gallery_page(browser, f"{url}/{language}/", screen, self.errors)
-            # The checks need the layout, but not the pixels.
-            page.add_style_tag(content="body { opacity: 0 }")
+            page.add_style_tag(content=UNPAINTED)
             self.pages[screen, language] = page
         assert not self.errors
 
-    def _draw(self, name: str, layouts: list[Layout]) -> list[str]:
+    def _draw(self, name: str, layouts: list[Layout]) -> list[tuple[Layout, str, str, str]]:
+        """Return each problem's layout, recording, position and text."""
         # A page mostly waits for animation frames, so they all run at once.
         for layout in layouts:
             self.pages[layout].evaluate(
@@ -91,7 +121,7 @@ class ScreenChecker:
         for screen, language in layouts:
             found = self.pages[screen, language].evaluate("checking")
             assert found.keys() == self.recordings["en", name]["screens"].keys()
-            problems += [f"{screen} {language}, {at}: {each}" for at in found for each in found[at]]
+            problems += [((screen, language), name, at, each) for at in found for each in found[at]]
         return problems
 
     def _serve_recording(self, request: HttpRequest, language: str, name: str) -> HttpResponse:

@@ -1,5 +1,6 @@
 """A small W3C WebDriver client for Debian's Firefox and WebKitGTK, which Playwright can't drive."""
 
+import base64
 import contextlib
 import http.client
 import json
@@ -35,6 +36,16 @@ ERRORS = """if (!window.errors) {
   addEventListener("error", ({ error }) => error && window.errors.push(String(error)));
   addEventListener("unhandledrejection", ({ reason }) => window.errors.push(String(reason)));
   addEventListener("securitypolicyviolation", ({ blockedURI }) => window.errors.push(blockedURI));
+  // A socket that's already open is found when it next sends, which it does to acknowledge frames.
+  window.socketLog = [];
+  const note = (label, data) => window.socketLog.push(`${new Date().toISOString()} ${label}: ${data}`);
+  const onMessage = ({ data }) => note("received", data);
+  const { send } = window.WebSocket.prototype;
+  window.WebSocket.prototype.send = function (data) {
+    this.addEventListener("message", onMessage);
+    note("sent", data);
+    send.call(this, data);
+  };
 }
 return window.errors.splice(0);"""
 
@@ -77,6 +88,21 @@ class Driver:
         if response.status != 200:
             raise DriverError(value)
         return value
+
+    def save(self, stem: Path) -> None:
+        """Write a screenshot, and the current page's socket messages since the test first waited in it."""
+        with stem.with_suffix(".log").open("w", encoding="utf-8") as log:
+            try:
+                stem.with_suffix(".png").write_bytes(
+                    base64.b64decode(self.send("/screenshot", "GET"))
+                )
+                print(
+                    *self.run("return [location.href, ...(window.socketLog ?? [])]"),
+                    sep="\n",
+                    file=log,
+                )
+            except (DriverError, OSError) as error:
+                print("The browser didn't respond:", error, file=log)
 
     def open(self, url: str) -> None:
         """Load a page."""
