@@ -12,9 +12,12 @@ from tests.real.differences import accepted, problems
 from tests.real.lab_player import play_in_lab
 from tests.real.real_player import Played, play_for_real
 from tests.real.scripts import Script, all_scripts
+from tests.real.validation.comparison import check_solutions, check_validation
 
 CHECKS: dict[str, Callable[[bool], list[str]]] = {
     "deploy": lambda record: check_deploy(),
+    "solutions": lambda record: check_solutions(),
+    "validation": check_validation,
 }
 """The suites that aren't scripts. Each is told whether to record, and returns its problems."""
 
