@@ -12,7 +12,7 @@ import pytest
 
 from simulation.kernel.calendar import Calendar
 from simulation.kube.controllers import RECONCILERS
-from tests.real.settling import Alone
+from tests.simulation.kube.controllers.settling import Alone
 
 Json = dict[str, Any]
 
