@@ -44,8 +44,9 @@ def calculate_rollout_status(
 ) -> DeploymentStatus:
     """Return a rollout's status with all conditions. Up to `unavailable` pods may be unavailable."""
     status = calculate_status(deployment, new, old, unavailable, now)
-    conditions = _with_failure(status.conditions, [*([new] if new else []), *old], now)
-    return replace(status, conditions=_with_progress(deployment, new, status, conditions, now))
+    conditions = _with_progress(deployment, new, status, status.conditions, now)
+    conditions = _with_failure(conditions, [*([new] if new else []), *old], now)
+    return replace(status, conditions=conditions)
 
 
 def calculate_status(
@@ -121,11 +122,12 @@ def _saying(deployment: Deployment, new: Condition, now: Instant) -> Deployment:
 
 
 def _with(conditions: Conditions, new: Condition, now: Instant) -> Conditions:
-    """Set a condition, unless it says already what it would say (SetDeploymentCondition)."""
+    """Set a condition and move it to the end, if its status or reason changed (SetDeploymentCondition)."""
     current = _of_type(conditions, new.type)
     if current is not None and (current.status, current.reason) == (new.status, new.reason):
         return conditions
-    return set_condition(conditions, replace(new, last_update_time=now), now)
+    changed = set_condition((current,) if current else (), replace(new, last_update_time=now), now)
+    return (*_without(conditions, new.type), *changed)
 
 
 def _of_type(conditions: Conditions, type: str) -> Condition | None:

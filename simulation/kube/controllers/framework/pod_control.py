@@ -41,6 +41,8 @@ def record_write_result(cluster: CoreCluster, by: str, write: Write, result: Res
         return ""
     owner = _owner(cluster, made)
     if isinstance(result, Committed):
+        # The controller's copy of a pod that it has just adopted has no owner yet.
+        owner = owner or _owner(cluster, result.object)
         if owner is not None:
             reason, text = DONE[what]
             told = _as_statefulset(owner, write) + "successful" if by == STATEFUL else ""

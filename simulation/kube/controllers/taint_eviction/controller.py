@@ -106,6 +106,7 @@ def _eviction(
     because = Reason("pod-evicted", params)
     text = "Taint manager: deleting due to NoExecute taint"
     target = Condition("DisruptionTarget", "True", "DeletionByTaintManager", text)
+    target = replace(target, observed_generation=pod.metadata.generation)
     conditions = set_condition(pod.status.conditions, target, now)
     marked = replace(pod, status=replace(pod.status, conditions=conditions))
     uid = pod.metadata.uid
