@@ -8,6 +8,7 @@ import re
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
 from simulation.containers.docker_invocation import Invocation
 from simulation.formats.yaml_loader import ManifestProblem
@@ -72,6 +73,8 @@ class PlannedWrite(Record):
     """What was done, for verbs that print the object as the API server gives it back."""
     note: bool = False
     """Whether ClusterLab itself may have something to say when it has been committed."""
+    then_said: tuple[str, ...] = ()
+    """The output for the following objects, which need no write."""
 
 
 class WaitTarget(Record):
@@ -192,6 +195,14 @@ class Session(State):
             extra += 1
         del self.lines[:extra]
         self.dropped += extra
+
+    def say_in_turn(self, now: Instant, text: str) -> None:
+        """Print a result after the results of the writes that are already planned."""
+        if self.acted >= len(self.acts):
+            self.say(now, text)
+            return
+        last = self.acts[-1]
+        self.acts[-1] = replace(last, then_said=(*last.then_said, text))
 
     def warn(self, now: Instant, text: str) -> None:
         """Pass on what the API server warns of, the same words once."""

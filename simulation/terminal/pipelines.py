@@ -68,6 +68,9 @@ def _stands_alone(words: list[str]) -> bool:
         return False
     except CommandError:
         return True
+    if call is not None and call.verb == "diff" and parts[place + 1 :]:
+        # Its filters need the whole diff, and the last one decides the exit code.
+        return False
     takes_time = call is not None and needs_session(call) and call.verb not in ENDLESS
     known = filters.LINE_FILTERS if takes_time else filters.NAMES
     return all(part[0] in known for part in parts[place + 1 :])

@@ -150,7 +150,7 @@ class RollingUpdateStatefulSetStrategy(Record):
 class StatefulSetUpdateStrategy(Record):
     """When a StatefulSet replaces its pods."""
 
-    type: str = "RollingUpdate"
+    type: str = ""
     rolling_update: RollingUpdateStatefulSetStrategy | None = None
 
 

@@ -46,6 +46,11 @@ def resolve_resource(word: str) -> Resource:
     raise CommandError(f'error: the server doesn\'t have a resource type "{typed}"')
 
 
+def group_kind(resource: Resource) -> str:
+    """Return a kind with its API group, such as ReplicaSet.apps."""
+    return f"{resource.kind}.{resource.group}".removesuffix(".")
+
+
 def in_version(resource: Resource, version: str) -> Resource:
     """Return a resource whose objects are shown in another version."""
     return resource if version == resource.version else replace(resource, version=version)

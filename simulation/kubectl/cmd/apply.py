@@ -35,7 +35,11 @@ from simulation.kubectl.cmd.util.manifests import (
     load_manifests,
     rejection_error,
 )
-from simulation.kubectl.cmd.util.strategic_patch import create_three_way_patch
+from simulation.kubectl.cmd.util.omitted_values import has_omitted_value
+from simulation.kubectl.cmd.util.strategic_patch import (
+    create_json_merge_patch,
+    create_three_way_patch,
+)
 from simulation.kubectl.cmd.util.subresource import parse_subresource, subresource_replace_patch
 from simulation.kubectl.cmd.util.writes import (
     USER_REQUEST_REASON,
@@ -227,14 +231,26 @@ def _apply_one(world: World, session: Session, call: ParsedCommand, given: Manif
             STDERR,
         )
     patch, document = compute_apply_patch(world, given, live), given.document
-    # As kubectl does: a new note of what was applied is a change, too.
+    is_sent = bool(patch.body) or _has_omitted_value(given)
+    # A client-side dry run can't detect that nothing would change.
+    if not is_sent and call.dry_run != "client" and not call.on("record"):
+        said = format_write_result(world, session, call, given.resource, live, "unchanged")
+        session.say_in_turn(world.now, said)
+        return
     context = (
         f"error when applying patch:\n{compact_json(patch.body)}\nto:\n{_named_in_full(given)}\n"
         f'for: "{document.file}": error when patching "{document.file}"'
     )
-    # A client-side dry run can't detect that nothing would change.
-    same = "configured" if call.dry_run == "client" else "unchanged"
+    if is_sent and call.dry_run != "client":
+        authorize(world, call, "patch", given.resource, given.namespace, given.name, "", context)
+    # kubectl prints "configured" whenever it sends a patch, even if the stored object stays the same.
+    same = "configured" if is_sent or call.dry_run == "client" else "unchanged"
     plan_patch(world, session, call, live, patch, "configured", same, context, document)
+
+
+def _has_omitted_value(given: Manifest) -> bool:
+    content = with_last_applied(given.document.content)
+    return not given.resource.custom and has_omitted_value(given.resource.kind, content)
 
 
 def _planned(
@@ -349,9 +365,11 @@ def compute_apply_patch(
     last = get_last_applied(live)
     before = with_last_applied(last) if last else {}
     wanted = with_last_applied(given.document.content, given.document.typed)
-    body = create_three_way_patch(
-        given.resource.kind, before, wanted, to_json(live, world.calendar)
-    )
+    current = to_json(live, world.calendar)
+    if given.resource.custom:
+        body = create_json_merge_patch(before, wanted, current)
+    else:
+        body = create_three_way_patch(given.resource.kind, before, wanted, current)
     if not is_noted:
         (body.get("metadata", {}).get("annotations") or {}).pop(LAST_APPLIED, None)
         # diff tries again without it when the object has changed since.

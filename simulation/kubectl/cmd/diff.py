@@ -1,9 +1,9 @@
 """`kubectl diff`: shows what applying manifests would change."""
 
 import difflib
-from typing import Any
 
 from simulation.formats.yaml_emitter import to_yaml
+from simulation.kernel.records import Json
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.registry.dry_run import dry_run
 from simulation.kube.api.serialization.codec import to_json
@@ -62,25 +62,24 @@ def _before_and_after(world: World, given: Manifest) -> tuple[str, str]:
         made = dry_run(world, Write("create", obj, USER_REQUEST_REASON))
         if isinstance(made, Refused):
             raise CommandError(refusal_text(made))
-        return "", to_yaml(convert_to_version(to_json(made.object, world.calendar), version))
+        # Masking turns a missing Secret into null.
+        missing = "null" if given.resource.kind == "Secret" else ""
+        return missing, _shown(to_json(made.object, world.calendar), {}, version)
     before = to_json(live, world.calendar)
     patch = compute_apply_patch(world, given, live, is_noted=False)
     after = to_json(
         dry_run_patch(world, live, patch, document=given.document).object, world.calendar
     )
-    texts = (to_yaml(convert_to_version(_shown(each), version)) for each in (before, after))
-    return next(texts), next(texts)
+    return _shown(before, after, version), _shown(after, before, version, "after")
 
 
-def _shown(content: dict[str, Any]) -> dict[str, Any]:
-    """Leave out what apply itself notes."""
-    meta = dict(content.get("metadata", {}))
-    annotations = {
-        key: value
-        for key, value in meta.get("annotations", {}).items()
-        if not key.startswith("kubectl.kubernetes.io/last-applied")
-    }
-    meta.pop("annotations", None)
-    if annotations:
-        meta["annotations"] = annotations
-    return {**content, "metadata": meta}
+def _shown(content: Json, other: Json, version: str, side: str = "before") -> str:
+    """Return one side of a diff. A Secret's data only shows which values change."""
+    if content["kind"] == "Secret" and content.get("data"):
+        others = other.get("data") or {}
+        masked = {
+            key: "***" if others.get(key, value) == value else f"*** ({side})"
+            for key, value in content["data"].items()
+        }
+        content = {**content, "data": masked}
+    return to_yaml(convert_to_version(content, version))

@@ -25,7 +25,7 @@ from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
-from simulation.kubectl.cli.resources import RESOURCES, parse_targets
+from simulation.kubectl.cli.resources import RESOURCES, group_kind, parse_targets
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd import rollout_revisions
 from simulation.kubectl.cmd.util.manifests import resolve_objects
@@ -53,7 +53,7 @@ def restart(world: World, session: Session, call: ParsedCommand) -> None:
         if not isinstance(obj, Restartable):
             session.complain(
                 world.now,
-                f'error: {resource.plural} "{obj.metadata.name}" restarting is not supported',
+                f'error: {resource.full} "{obj.metadata.name}" restarting is not supported',
             )
             continue
         if getattr(obj.spec, "paused", False):
@@ -79,7 +79,10 @@ def pause_or_resume(world: World, session: Session, call: ParsedCommand) -> None
     for resource, obj in resolve_objects(world, session, call, names_needed=False):
         name = obj.metadata.name
         if not isinstance(obj, Deployment):
-            session.complain(world.now, f'error: {resource.full} "{name}" pausing is not supported')
+            action = "pausing" if wanted else "resuming"
+            session.complain(
+                world.now, f'error: {resource.full} "{name}" {action} is not supported'
+            )
         elif obj.spec.paused == wanted:
             state = "already paused" if wanted else "not paused"
             session.complain(world.now, f'error: {resource.full} "{name}" is {state}')
@@ -108,15 +111,8 @@ def undo(world: World, session: Session, call: ParsedCommand) -> None:
             rollout_revisions.roll_back(world, session, call, obj, wanted)
             continue
         if not isinstance(obj, Deployment):
-            none = f'error: no rollbacker has been implemented for "{resource.kind}"'
+            none = f'error: no rollbacker has been implemented for "{group_kind(resource)}"'
             session.complain(world.now, none)
-            continue
-        if obj.spec.paused:
-            session.complain(
-                world.now,
-                "error: you cannot rollback a paused deployment; resume it first with 'kubectl "
-                "rollout resume' and try again",
-            )
             continue
         known = _revisions(world, obj)
         if wanted:
@@ -134,17 +130,20 @@ def undo(world: World, session: Session, call: ParsedCommand) -> None:
                     world.now, f'{before}no rollout history found for deployment "{name}"'
                 )
                 continue
-        if has_template(chosen[0], obj.spec.template):
-            session.say(
-                world.now,
-                f"deployment.apps/{name} skipped rollback (current template already matches "
-                f"revision {revision_of(chosen[0])})",
-            )
-            continue
         if call.dry_run == "client":
             shown = f"deployment.apps/{name} {_template(world, chosen[0])}\n (dry run)"
             in_form = format_write_result(world, session, call, resource, obj, "")
             session.say(world.now, in_form if call.given("output") else shown)
+            continue
+        if obj.spec.paused:
+            session.complain(
+                world.now,
+                "error: you cannot rollback a paused deployment; resume it first with 'kubectl "
+                "rollout resume' and try again",
+            )
+            continue
+        if has_template(chosen[0], obj.spec.template):
+            rollout_revisions.skip_rollback(world, session, call, obj, wanted)
             continue
         patch = _back_to(world, obj, chosen[0])
         try_plan_patch(world, session, call, obj, patch, "rolled back")
@@ -185,7 +184,7 @@ def history(world: World, call: ParsedCommand) -> Output:
             continue
         if not isinstance(obj, Deployment):
             raise CommandError(
-                f'error: no history viewer has been implemented for "{resource.kind}"'
+                f'error: no history viewer has been implemented for "{group_kind(resource)}"'
             )
         known = _revisions(world, obj)
         if number:

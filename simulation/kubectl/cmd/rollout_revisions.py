@@ -12,11 +12,13 @@ from simulation.kube.controllers.framework.history import (
     revision_number,
 )
 from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
-from simulation.kubectl.cmd.util.writes import CHANGE_CAUSE, try_plan_patch
+from simulation.kubectl.cli.resources import RESOURCES
+from simulation.kubectl.cmd.util.writes import CHANGE_CAUSE, format_write_result, try_plan_patch
 from simulation.kubectl.describe.pods import describe_pod_template
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
@@ -60,7 +62,7 @@ def roll_back(
     world: World, session: Session, call: ParsedCommand, obj: RevisionOwner, wanted: int
 ) -> None:
     """Plan a rollback to revision `wanted`, or to the previous revision if it is 0."""
-    known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
+    known = list_revisions(obj, View(world.store))
     chosen = [each for each in known if revision_number(each) == wanted] if wanted else known[-2:-1]
     if not chosen:
         none = f"unable to find specified revision {wanted} in history"
@@ -68,13 +70,25 @@ def roll_back(
             world.now, f"error: {none if wanted else 'no last revision to roll back to'}"
         )
         return
-    earlier, number = _template_of(chosen[0]), revision_number(chosen[0])
-    if earlier == to_json(obj, world.calendar)["spec"]["template"]:
-        text = f"skipped rollback (current template already matches revision {number})"
-        session.say(world.now, f"{name} {text}")
-    elif call.dry_run == "client":
+    earlier = _template_of(chosen[0])
+    if call.dry_run == "client":
         lines = "\n".join(describe_pod_template(world, earlier))
-        session.say(world.now, f"{name} {lines}\n (dry run)")
+        _report(world, session, call, obj, f"will roll back to {lines}\n")
+    elif earlier == to_json(obj, world.calendar)["spec"]["template"]:
+        skip_rollback(world, session, call, obj, wanted)
     else:
         change = [{"op": "replace", "path": "/spec/template", "value": earlier}]
         try_plan_patch(world, session, call, obj, Patch("json", change), "rolled back")
+
+
+def skip_rollback(
+    world: World, session: Session, call: ParsedCommand, obj: AnyObject, wanted: int
+) -> None:
+    """Report that a workload already has the template of the revision that --to-revision names."""
+    text = f"skipped rollback (current template already matches revision {wanted})"
+    _report(world, session, call, obj, text)
+
+
+def _report(world: World, session: Session, call: ParsedCommand, obj: AnyObject, text: str) -> None:
+    result = format_write_result(world, session, call, RESOURCES[kind_of(obj)], obj, text)
+    session.say_in_turn(world.now, result)

@@ -10,6 +10,7 @@ from simulation.kube.rules.pods import get_condition
 from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.cli.parser import ParsedCommand
+from simulation.kubectl.cli.resources import group_kind
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd.util.manifests import resolve_targets
 from simulation.kubectl.session import Session, WaitTarget
@@ -32,7 +33,9 @@ def rollout_status(world: World, session: Session, call: ParsedCommand) -> None:
         return
     for resource, obj in found:
         if not isinstance(obj, Deployment | DaemonSet | StatefulSet):
-            raise CommandError(f"error: no status viewer has been implemented for {resource.kind}")
+            raise CommandError(
+                f"error: no status viewer has been implemented for {group_kind(resource)}"
+            )
         if not resource.simulated:
             raise not_simulated_error(
                 f"kubectl rollout status {resource.kind.lower()}", "kubectl get -o yaml"
@@ -157,6 +160,13 @@ def statefulset_status(obj: AnyObject) -> tuple[str, bool | None]:
     if status.ready_replicas < obj.spec.replicas:
         missing = obj.spec.replicas - status.ready_replicas
         return f"Waiting for {missing} pods to be ready...", False
+    if strategy.rolling_update is not None:
+        updated = status.updated_replicas
+        wanted = obj.spec.replicas - (strategy.rolling_update.partition or 0)
+        if updated < wanted:
+            progress = f"{updated} out of {wanted} new pods have been updated..."
+            return f"Waiting for partitioned roll out to finish: {progress}", False
+        return f"partitioned roll out complete: {updated} new pods have been updated...", True
     if status.update_revision != status.current_revision:
         done = f"{status.updated_replicas} pods at revision {status.update_revision}..."
         return f"waiting for statefulset rolling update to complete {done}", False

@@ -33,7 +33,7 @@ def describe_persistent_volume_claim(world: World, content: Json) -> Lines:
     bound = bool(spec.get("volumeName"))
     lines += [
         f"Finalizers:\t[{' '.join(meta.get('finalizers') or ())}]",
-        f"Capacity:\t{(status.get('capacity') or {}).get('storage', '') if bound else ''}",
+        f"Capacity:\t{(status.get('capacity') or {}).get('storage', 0) if bound else ''}",
         f"Access Modes:\t{format_access_modes(status.get('accessModes')) if bound else ''}",
         f"VolumeMode:\t{spec.get('volumeMode', '')}",
     ]

@@ -208,6 +208,8 @@ def handle_response(
         if session.goal == "deleted":
             key = act.write.object.metadata
             session.aims = [aim for aim in session.aims if aim.key.rpartition("/")[2] != key.name]
+    for text in act.then_said:
+        session.say(world.now, text)
     _next(world, session, call)
 
 

@@ -75,11 +75,12 @@ def _replicaset(obj: ReplicaSet) -> ReplicaSet:
 
 def _statefulset(obj: StatefulSet) -> StatefulSet:
     strategy = obj.spec.update_strategy
-    if strategy.type == "RollingUpdate":
+    # A manifest that sets only the type gets no partition.
+    if not strategy.type or (strategy.type == "RollingUpdate" and strategy.rolling_update):
         rolling = strategy.rolling_update or RollingUpdateStatefulSetStrategy()
         # v1.36 drops maxUnavailable: its feature gate is off until v1.37.
         rolling = replace(rolling, partition=rolling.partition or 0, max_unavailable=None)
-        strategy = replace(strategy, rolling_update=rolling)
+        strategy = replace(strategy, type="RollingUpdate", rolling_update=rolling)
     spec = replace(
         obj.spec,
         update_strategy=strategy,

@@ -187,7 +187,7 @@ def _claim(obj: PersistentVolumeClaim, now: Instant) -> Cells:
         "Terminating" if obj.metadata.deletion_timestamp is not None else obj.status.get("phase")
     )
     volume = obj.spec.get("volumeName", "")
-    capacity = (obj.status.get("capacity") or {}).get("storage", "") if volume else ""
+    capacity = (obj.status.get("capacity") or {}).get("storage", "0") if volume else ""
     return [
         obj.metadata.name,
         phase or "",

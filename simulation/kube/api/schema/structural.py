@@ -133,15 +133,15 @@ def validate_value(schema: Json, value: Any, path: str = "") -> ErrorList:
     )
     if not schema.keys().isdisjoint((*COMBINATORS, "not")):
         found += charge_for_errors(_combined(schema, value, path))
+    for step, key, below, each in iter_children(schema, value):
+        if path or key not in IMPLICIT_FIELDS:
+            found += validate_value(below, each, f"{path}{step}".lstrip("."))
     if isinstance(value, dict):
         for key in schema.get("required") or ():
             charge(1)
             if key not in value:
                 found += charge_for_errors([required(f"{path}.{key}".lstrip("."))])
         charge(len(value) // 5)
-    for step, key, below, each in iter_children(schema, value):
-        if path or key not in IMPLICIT_FIELDS:
-            found += validate_value(below, each, f"{path}{step}".lstrip("."))
     return found
 
 

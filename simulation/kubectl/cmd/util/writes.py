@@ -28,7 +28,10 @@ from simulation.kubectl.cmd.util.manifests import (
     rejection_error,
     resource_in_manifest_version,
 )
-from simulation.kubectl.cmd.util.strategic_patch import create_two_way_patch
+from simulation.kubectl.cmd.util.strategic_patch import (
+    create_json_merge_patch,
+    create_two_way_patch,
+)
 from simulation.kubectl.cmd.util.subresource import get_subresource
 from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.kustomize.objects import pod_specs
@@ -153,7 +156,7 @@ def plan_patch(
     if not outcome.is_change and unchanged is not None:
         _warn(world, session, outcome)
         if unchanged:
-            session.say(
+            session.say_in_turn(
                 world.now, format_write_result(world, session, call, resource, live, unchanged)
             )
         return
@@ -227,9 +230,12 @@ def compute_patch(
 ) -> Patch:
     """Return the patch that turns the live object into the desired one."""
     after = wanted if isinstance(wanted, dict) else to_json(wanted, world.calendar)
-    return make_merge_patch(
-        live, create_two_way_patch(kind_of(live), to_json(live, world.calendar), after), is_strict
-    )
+    before = to_json(live, world.calendar)
+    if KINDS[kind_of(live)].custom:
+        body = create_json_merge_patch(before, after, before)
+    else:
+        body = create_two_way_patch(kind_of(live), before, after)
+    return make_merge_patch(live, body, is_strict)
 
 
 def make_merge_patch(live: AnyObject, body: dict[str, Any], is_strict: bool = False) -> Patch:

@@ -9,9 +9,11 @@ from simulation.kube.objects.workload import (
     Deployment,
     DeploymentSpec,
     DeploymentStatus,
+    RollingUpdateStatefulSetStrategy,
     StatefulSet,
     StatefulSetSpec,
     StatefulSetStatus,
+    StatefulSetUpdateStrategy,
 )
 from simulation.kubectl.cmd.rollout_status import STATUS_VIEWERS
 from tests.support.engine.terminals import a_lab, typed
@@ -31,10 +33,13 @@ def a_daemonset(**status: object) -> DaemonSet:
     return DaemonSet(META, status=DaemonSetStatus(**{"observed_generation": 2, **status}))
 
 
-def a_statefulset(**status: object) -> StatefulSet:
+def a_statefulset(partition: int | None = None, **status: object) -> StatefulSet:
+    rolling = None if partition is None else RollingUpdateStatefulSetStrategy(partition)
     return StatefulSet(
         META,
-        spec=StatefulSetSpec(replicas=3),
+        spec=StatefulSetSpec(
+            replicas=3, update_strategy=StatefulSetUpdateStrategy("RollingUpdate", rolling)
+        ),
         status=StatefulSetStatus(**{"observed_generation": 2, **status}),
     )
 
@@ -61,6 +66,8 @@ CASES = [
     (a_statefulset(ready_replicas=1), "Waiting for 2 pods to be ready...", False),
     (a_statefulset(ready_replicas=3, updated_replicas=1, **REVISED), "waiting for statefulset rolling update to complete 1 pods at revision b...", False),
     (a_statefulset(ready_replicas=3, current_replicas=3, current_revision="b", update_revision="b"), "statefulset rolling update complete 3 pods at revision b...", True),
+    (a_statefulset(1, ready_replicas=3, updated_replicas=1, **REVISED), "Waiting for partitioned roll out to finish: 1 out of 2 new pods have been updated...", False),
+    (a_statefulset(1, ready_replicas=3, updated_replicas=2, **REVISED), "partitioned roll out complete: 2 new pods have been updated...", True),
 ]
 # fmt: on
 

@@ -1,0 +1,41 @@
+"""Finds the empty values in a manifest that a real API server doesn't store.
+
+kubectl never sees them in the live object, so every `apply` sends them again. A lab keeps some of them as written.
+"""
+
+from typing import Any
+
+from simulation.kube.api.schema.known_fields import element_type, struct_fields
+
+OMITTED_WHEN_ZERO = {
+    "Container": ("stdin", "stdinOnce", "tty", "workingDir"),
+    "EnvFromSource": ("prefix",),
+    "EmptyDirVolumeSource": ("medium",),
+    "IngressRule": ("host",),
+    "NFSVolumeSource": ("readOnly",),
+    "PersistentVolumeClaimSpec": ("volumeName",),
+    "PersistentVolumeClaimVolumeSource": ("readOnly",),
+    "PersistentVolumeSpec": ("storageClassName",),
+    "PodSpec": ("hostIPC", "hostPID", "hostname", "subdomain"),
+    "PriorityClass": ("description", "globalDefault"),
+    "ServiceSpec": ("loadBalancerIP", "publishNotReadyAddresses"),
+    "VolumeMount": ("readOnly", "subPath", "subPathExpr"),
+    "rbac.Subject": ("apiGroup", "namespace"),
+}
+"""Optional scalars that aren't pointers in Go. The OpenAPI schema doesn't say which those are."""
+
+
+def has_omitted_value(of: str, value: Any) -> bool:
+    """Return whether a struct, or a list of structs, has a value that the API server would drop."""
+    if isinstance(value, list):
+        return any(has_omitted_value(of, each) for each in value)
+    if not isinstance(value, dict) or of not in struct_fields():
+        return False
+    for field, each in value.items():
+        declared = struct_fields()[of].get(field, "")
+        is_collection = declared != element_type(declared)
+        if not each and (is_collection or field in OMITTED_WHEN_ZERO.get(of, ())):
+            return True
+        if not declared.startswith("{") and has_omitted_value(element_type(declared), each):
+            return True
+    return False
