@@ -1,9 +1,30 @@
 # Every accepted difference between a lab and real Kubernetes. Each section maps a case's ID to the reason.
 # A difference that isn't listed fails the tests, and so does a listed one that has gone.
 
-commands: {}
+commands:
+  apply-force: The lab doesn't simulate apply --force. It says so, and suggests replace --force.
+  describe-config: &events Version. kubectl 1.36 leaves out the events when it describes several objects.
+  describe-rbac: *events
+  describe-cronjob: Version. kubectl 1.36 also prints the time zone.
+  immutable-job: Both refuse the change. Kubernetes also prints every unset field of its internal Go struct.
+  immutable-pending-pvc: &context >-
+    Both refuse the change and show the changed fields. The real diff also has line numbers and
+    neighboring fields from an internal Go struct.
+  immutable-pod-env: *context
+  immutable-pv-path: *context
+  replace-pod: *context
 
-controllers: {}
+controllers:
+  drain-budget: >-
+    Version. kubectl 1.34 prints "cannot delete" twice. It also lists the two errors in a different order.
+
+lines:
+  network-objects-that-are-refused $ kubectl apply -f - <<EOF: >-
+    Both refuse a ServiceCIDR with two malformed ranges. The lab also reports that they're in the same IP family.
+  tasks-of-exams $ kubectl get ing shop: &address The real side has no Ingress controller to assign an address.
+  tasks-of-exams $ kubectl describe ing shop: *address
+  services-and-what-leads-to-them $ kubectl describe svc out: >-
+    The real side has no load balancer controller to report that the requested address isn't available.
 
 # Each key here is a regular expression for the names of generated cases.
 validation:

@@ -16,6 +16,8 @@ def play_in_lab(script: Script) -> list[Answer]:
     """Play a script in a new lab."""
     lab = _empty_lab()
     if not script.has_nodes:
+        # On the real side, pods stay Pending.
+        typed(lab, "kubectl taint nodes --all unused:NoSchedule")
         typed(lab, f"kubectl create namespace {script.name}")
         typed(lab, f"kubectl config set-context --current --namespace={script.name}")
     return [_play(lab, command) for command in script.commands]

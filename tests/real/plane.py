@@ -100,12 +100,12 @@ class Plane:
     def kubeconfig(self, namespace: str) -> Path:
         """Write a kubeconfig that knows only this control plane, and return its path."""
         cluster = {"server": self.url, "certificate-authority": str(self.folder / "tls.crt")}
-        context = {"cluster": "real", "user": "real", "namespace": namespace}
+        context = {"cluster": "real", "user": "learner", "namespace": namespace}
         config = {
             "current-context": "real",
             "clusters": [{"name": "real", "cluster": cluster}],
             "contexts": [{"name": "real", "context": context}],
-            "users": [{"name": "real", "user": {"token": self.token}}],
+            "users": [{"name": "learner", "user": {"token": self.token}}],
         }
         path = self.folder / f"{namespace}.kubeconfig"
         path.write_text(json.dumps(config))

@@ -29,7 +29,8 @@ class Shell:
 
     def run(self, command: str) -> Answer:
         result = subprocess.run(
-            ["timeout", str(PATIENCE_S), "bash", "-c", command],
+            ["bash", "-c", command],
+            timeout=PATIENCE_S,
             cwd=self.home,
             env=self.env,
             stdin=subprocess.DEVNULL,
