@@ -20,7 +20,7 @@ def compute_delta(before: Tables, after: Tables) -> Delta:
     delta: Delta = []
     for table in sorted({*before, *after}):
         old_rows, new_rows = before.get(table, {}), after.get(table, {})
-        if old_rows is new_rows:
+        if old_rows is new_rows or old_rows == new_rows:
             continue
         # Rows that weren't rebuilt are the same objects, so an identity check skips most of a large table.
         found = [key for key, new in new_rows.items() if old_rows.get(key) is not new]

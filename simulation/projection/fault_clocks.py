@@ -66,13 +66,13 @@ def _moments(world: World, mark: FaultImpact) -> dict[str, int | None]:
     """Follow what the fault caused, and what that caused, and note what came first of each kind."""
     found: dict[str, int | None] = dict.fromkeys(MOMENTS.values())
     missing = len(found)
-    caused = {mark.fault: True}
+    caused = {mark.fault}
     for entry in world.ledger.since(mark.fault):
         if not missing:
             break
-        if not any(cause in caused for cause in entry.causes):
+        if caused.isdisjoint(entry.causes):
             continue
-        caused[entry.id] = True
+        caused.add(entry.id)
         field = MOMENTS.get(entry.reason.key)
         if field is not None and found[field] is None:
             found[field] = entry.at

@@ -28,7 +28,7 @@ from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
 from simulation.projection.lost_nodes import LostTable
 from simulation.projection.outages import OutageTables
 from simulation.projection.pods import PodTable
-from simulation.projection.quorum import quorum_row
+from simulation.projection.quorum import QuorumTable
 from simulation.projection.story import StoryTable
 from simulation.projection.tiles import TileTable
 from simulation.projection.topics import OptionalTables
@@ -61,7 +61,7 @@ class FrameFolder:
         self._tables_kept: Tables = {}
         """Tables that are read only where something changed."""
         self._pods, self._tiles = PodTable(), TileTable()
-        self._optional = OptionalTables()
+        self._quorum, self._optional = QuorumTable(), OptionalTables()
         self._lost, self._harms, self._outages = LostTable(), HarmTables(), OutageTables()
         self._is_whole = True
         self._story = StoryTable(self.history)
@@ -161,7 +161,7 @@ class FrameFolder:
             tables |= servers.server_tables(world, tables.get("file", {}))
             tables["settings"]["lab"]["kind"] = "servers"
         else:
-            tables["quorum"] = {"etcd": quorum_row(world)}
+            tables["quorum"] = self._quorum.read(world, tables)
             tables |= self._harms.read(world, tables["lost"]) | self._optional.read(world, news)
         clocks = clocks_row(world)
         if clocks is not None:

@@ -4,10 +4,13 @@ The traffic solver records where requests stop. This module follows each obstacl
 have served them, and to the lost workers that those pods are on.
 """
 
+from collections.abc import Iterable, Iterator
+from itertools import islice
 from typing import NamedTuple
 
 from msgspec import to_builtins
 
+from simulation.kube.limits import OBSTACLE_PODS_MAX
 from simulation.kube.network import obstacles
 from simulation.kube.network.dns.resolver import DNS_SERVICE
 from simulation.kube.network.endpoints import ingress_pods, is_serving
@@ -18,7 +21,7 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.pods import get_condition, is_finished, is_ready
-from simulation.kube.store.indexes import PODS_BY_NAMESPACE
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICES_BY_SERVICE
 from simulation.kube.world import World
 from simulation.machines.links import INTERNET
 from simulation.projection.deltas import Rows, Tables
@@ -137,13 +140,17 @@ class Diagnosis:
 
     def _explain_shortage(self, service: str, error: str) -> Cause:
         """Explain why a Service has no endpoints, or too few."""
-        pods = self._pods_behind(service)
-        if lost := [pod for pod in pods if self._is_missing(pod)]:
+        on_lost_nodes = (
+            self._select(service, self._world.store.by(PODS_BY_NODE, each)) for each in self._lost
+        )
+        missing = (next(filter(self._is_missing, each), None) for each in on_lost_nodes)
+        if lost := [pod for pod in missing if pod is not None]:
             return self._blame_nodes(service, lost)
         if error == OVERLOADED:
             return Cause(error, service)
         if self._world.store.get(Service, service) is None:
             return Cause("no-service", service)
+        pods = self._pods_behind(service)
         kept = (pod for pod in pods if pod.metadata.deletion_timestamp is None)
         states = {state_of(self._world, pod): pod for pod in kept}
         if "ok" in states or "orphan" in states:
@@ -174,7 +181,11 @@ class Diagnosis:
 
     def _blame_nodes(self, service: str, pods: list[Pod]) -> Cause:
         nodes = tuple(pod.spec.node_name for pod in pods)
-        return Cause("node", service, tuple(pods), nodes, len(self._pods_behind(service)) == 1)
+        slices = self._world.store.by(SLICES_BY_SERVICE, service)
+        is_only = len(pods) == 1 and sum(len(each.endpoints) for _, each in slices) == 1
+        return Cause(
+            "node", service, tuple(pods), nodes, is_only and len(self._pods_behind(service)) == 1
+        )
 
     def _blame_add_on(self, key: str, pods: list[Pod]) -> Cause:
         broken = [pod for pod in pods if state_of(self._world, pod) != "ok"]
@@ -202,16 +213,23 @@ class Diagnosis:
             and eviction.reason == "DeletionByTaintManager"
         )
 
-    def _pods_behind(self, key: str) -> list[Pod]:
-        if key not in self._selected:
-            service = self._world.store.get(Service, key)
-            selector = ((service and service.spec.selector) or {}).items()
-            pods = (
-                self._world.store.by(PODS_BY_NAMESPACE, key.partition("/")[0]) if selector else ()
-            )
-            self._selected[key] = [
-                pod
-                for _, pod in pods
-                if selector <= pod.metadata.labels.items() and not is_finished(pod)
-            ]
-        return self._selected[key]
+    def _pods_behind(self, service: str) -> list[Pod]:
+        """Return a Service's pods, or a sample of them in a large lab."""
+        if service not in self._selected:
+            pods = self._world.store.by(PODS_BY_NAMESPACE, service.partition("/")[0])
+            self._selected[service] = list(islice(self._select(service, pods), OBSTACLE_PODS_MAX))
+        return self._selected[service]
+
+    def _select(self, key: str, pods: Iterable[tuple[str, Pod]]) -> Iterator[Pod]:
+        service = self._world.store.get(Service, key)
+        if service is None or not service.spec.selector:
+            return
+        namespace, selector = service.metadata.namespace, service.spec.selector.items()
+        for _, pod in pods:
+            meta = pod.metadata
+            if (
+                selector <= meta.labels.items()
+                and meta.namespace == namespace
+                and not is_finished(pod)
+            ):
+                yield pod

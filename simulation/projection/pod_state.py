@@ -1,6 +1,7 @@
 """The one state that every picture shows for a pod. Where the API's record is out of date, reality wins."""
 
 import re
+from operator import attrgetter
 
 from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.faults.lost_nodes import CUT, fault_of
@@ -17,11 +18,11 @@ def is_running(world: World, pod: Pod) -> bool:
     machine, uid = world.machines.get(pod.spec.node_name), pod.metadata.uid
     if machine is None or not machine.is_on:
         return False
-    return any(each.owner == uid for each in machine.processes.values())
+    return uid in map(attrgetter("owner"), machine.processes.values())
 
 
-def state_of(world: World, pod: Pod) -> str:
-    """Return a `PodStatus` of `static/js/cluster/status.ts`."""
+def state_of(world: World, pod: Pod, status: str = "") -> str:
+    """Return a `PodStatus` of `static/js/cluster/status.ts`. Pass kubectl's `status` if it's at hand."""
     node, phase, ready = pod.spec.node_name, pod.status.phase, is_ready(pod)
     is_deleted = pod.metadata.deletion_timestamp is not None
     if not node:
@@ -36,7 +37,7 @@ def state_of(world: World, pod: Pod) -> str:
         return "ghost"
     if phase == "Succeeded":
         return "done"
-    if phase == "Failed" or FAILS.search(pod_status(pod)):
+    if phase == "Failed" or FAILS.search(status or pod_status(pod)):
         return "bad"
     if phase != "Running" or machine is None:
         return "start"

@@ -3,10 +3,30 @@
 from itertools import combinations
 
 from simulation.kube.world import World
-from simulation.projection.deltas import Row
+from simulation.projection.deltas import Row, Rows, Tables
 
 
-def quorum_row(world: World) -> Row:
+class QuorumTable:
+    """The table's one row, which is reused until a member, an API server or a link changes."""
+
+    def __init__(self) -> None:
+        self._inputs: tuple[object, ...] = ()
+        self._rows: Rows = {}
+
+    def read(self, world: World, tables: Tables) -> Rows:
+        """Return the table. `tables` has this frame's members, offices and links."""
+        inputs = (
+            [(name, each["role"], each["votes"]) for name, each in tables["member"].items()],
+            [each.alive for each in world.api.state.servers.values()],
+            tables["office"]["etcd"]["writes"],
+            tables["link"],
+        )
+        if inputs != self._inputs:
+            self._inputs, self._rows = inputs, {"etcd": _quorum_row(world)}
+        return self._rows
+
+
+def _quorum_row(world: World) -> Row:
     """Return the counts. `up` voters are running, and `connected` is the most that any one of them reaches."""
     consensus, membership = world.consensus, world.consensus.membership()
     voters = [name for name in consensus.state.instances if membership.is_voter(name)]

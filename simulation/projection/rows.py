@@ -184,7 +184,7 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
         "labels": {name: value for name, value in meta.labels.items() if name != HASH_LABEL},
         "containers": _containers_of(pod) if len(pod.spec.containers) > 1 else [],
         "runs": is_running(world, pod),
-        "state": state_of(world, pod),
+        "state": state_of(world, pod, status),
         "reality": reality,
         "ghost": parted == GHOST,
         "orphan": parted == ORPHAN,

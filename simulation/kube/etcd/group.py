@@ -29,7 +29,7 @@ from simulation.kube.etcd.ticker import AFTER_ALL, Ticker
 from simulation.kube.limits import ENTRIES_KEPT
 from simulation.raft.member import Member
 from simulation.raft.messages import NO_MEMBER, Entry, Membership, MessageType
-from simulation.raft.quorum import VoteResult, vote_result
+from simulation.raft.quorum import quorum_size
 from simulation.raft.roles import RaftConfig, Role
 
 TICK: Duration = 100
@@ -278,9 +278,12 @@ class RaftGroup:
 
     def is_in_quorum(self, name: str) -> bool:
         """Return whether a member can talk to a majority of the voters."""
-        reachable, membership = self.reachable_members(name), self.membership()
-        votes = {each: each in reachable for each in membership.everyone()}
-        return vote_result(membership, votes) is VoteResult.WON
+        membership, running = self.membership(), self.state.running
+        for voters in filter(None, (membership.voters, membership.outgoing)):
+            reached = [e for e in voters if running(e) and self._wires.both_ways(name, e)]
+            if len(reached) < quorum_size(len(voters)) or not running(name):
+                return False
+        return True
 
     def rows(self, now: Instant) -> dict[str, dict[str, Any]]:
         """Return each member as the picture shows it."""
