@@ -4,8 +4,7 @@ import pytest
 
 from simulation.kube.kubelet.assumptions import assumptions_of
 from simulation.kube.objects.pod import Pod
-from tests.simulation.kube.kubelet.assumed_images import apply
-from tests.support.engine.pods import EMPTY_DIR, SHARED, pod, probe, sh
+from tests.support.engine.pods import EMPTY_DIR, SHARED, apply, pod, probe, sh
 from tests.support.engine.terminals import a_lab, typed
 
 UNKNOWN = "ghcr.io/acme/ledger:2.1"

@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.simulation.kube.kubelet.assumed_images import apply
-from tests.support.engine.pods import a_pod, mounted, outcome
+from tests.support.engine.pods import a_pod, apply, mounted, outcome
 from tests.support.engine.terminals import a_lab, typed
 
 FLASK = """\

@@ -7,8 +7,7 @@ from simulation.kube.kubelet.assumptions import assumptions_of
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.simulation.kube.kubelet.assumed_images import apply
-from tests.support.engine.pods import EMPTY_DIR, SHARED, pod, probe, sh, status
+from tests.support.engine.pods import EMPTY_DIR, SHARED, apply, pod, probe, sh, status
 from tests.support.engine.terminals import a_lab, typed
 
 pytestmark = pytest.mark.slow
