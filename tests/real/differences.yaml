@@ -19,8 +19,6 @@ controllers:
     Version. kubectl 1.34 prints "cannot delete" twice. It also lists the two errors in a different order.
 
 lines:
-  network-objects-that-are-refused $ kubectl apply -f - <<EOF: >-
-    Both refuse a ServiceCIDR with two malformed ranges. The lab also reports that they're in the same IP family.
   tasks-of-exams $ kubectl get ing shop: &address The real side has no Ingress controller to assign an address.
   tasks-of-exams $ kubectl describe ing shop: *address
   services-and-what-leads-to-them $ kubectl describe svc out: >-

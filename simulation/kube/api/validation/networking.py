@@ -342,7 +342,7 @@ def validate_service_cidr(content: Json) -> ErrorList:
     """Return what is wrong with a ServiceCIDR (ValidateServiceCIDR)."""
     ranges = content.get("spec", {}).get("cidrs", ())
     found = [] if ranges else waivable([required("spec.cidrs", "at least one CIDR required")])
-    if any(repeats(":" in each for each in ranges)):
+    if any(repeats(":" in each for each in ranges if _network(each))):
         text = "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64"
         found += waivable([invalid_value("spec.cidrs", ranges, text)])
     for number, text in enumerate((content.get("spec") or {}).get("cidrs") or ()):
