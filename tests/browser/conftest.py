@@ -3,17 +3,14 @@
 from collections.abc import Generator, Iterator
 
 import pytest
-from playwright.sync_api import Browser, expect, sync_playwright
+from playwright.sync_api import Browser, sync_playwright
 
 from tests.support.browser.browser_site import BrowserSite
 from tests.support.browser.chromium import CHROMIUM_FLAGS
 from tests.support.browser.evidence import save_evidence, tab_logs
-from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
 from tools.machine import find_chromium, headless_shell
-
-expect.set_options(timeout=WAIT_MAX_S * 1000)
 
 
 def pytest_runtest_setup() -> None:

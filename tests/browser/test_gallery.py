@@ -1,4 +1,4 @@
-"""What some lessons' screens show in the gallery. clusterlab/lessons/test_course.py checks every screen's layout."""
+"""The gallery and the stage's hard cases. clusterlab/lessons/test_course.py checks the lessons' screens."""
 
 from collections.abc import Callable, Iterator
 
@@ -6,31 +6,14 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
+from clusterlab.content.lessons.registry import all_lessons
 from tests.support.browser.evidence import TabLog, save_evidence, tab_logs
-from tests.support.browser.screen_checker import UNPAINTED, open_gallery_page
+from tests.support.browser.gallery import UNPAINTED, open_gallery_page, show
 from tools.gallery.hard_cases import CASES
 from tools.gallery.server import serve_gallery
 
 pytestmark = pytest.mark.slow
 
-SERVICES = {
-    "lost/say": ("[data-end=caller]", "Name not found"),
-    "ready/after": ("[data-phase=unready]", "not ready"),
-    "steer/after": ("[data-kind=Pod] [data-matches]", "app=test"),
-    "kept/after": ("[data-replies]", "12345678"),
-    "write/do": ("[data-anchor=pods]", "8080"),
-    "node-port/after": ("[data-address]", "200"),
-    "outage/after": ("[data-page]", "can’t be reached"),
-    "balancer/after": ("[data-name=balancer]", "<pending>"),
-    "external-ip/after": ("[data-address]", "200"),
-}
-BREAKAGES = {
-    "cut off": ("ready/after", "#place [data-phase] b { max-width: 1em; overflow: hidden }"),
-    "overlap": ("ready/after", "#place [data-phase] { display: grid; > * { grid-area: 1 / 1 } }"),
-    "highlight out of view": ("lost/say", "#place .lit { translate: 200vw }"),
-    "empty style variable: --lost": ("ready/after", "#place { color: var(--lost) }"),
-    "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
-}
 
 STAGES = {
     "laptop": {"width": 1366, "height": 554, "mustFit": True},
@@ -66,22 +49,6 @@ def open_gallery(
     for page in pages:
         page.close()
     assert not errors, evidence
-
-
-def show(page: Page, lesson: str, position: str) -> None:
-    page.evaluate("place => gallery.showScreen(...place)", [lesson, position])
-
-
-def test_the_check_notices_each_kind_of_problem(open_gallery: OpenGallery) -> None:
-    page = open_gallery("laptop", "en")
-    for problem, (position, css) in BREAKAGES.items():
-        show(page, "one-name-for-many", position)
-        assert page.evaluate("gallery.findLayoutProblems()") == []
-
-        style = page.add_style_tag(content=css)
-
-        assert problem in " ".join(page.evaluate("gallery.findLayoutProblems()"))
-        style.evaluate("style => style.remove()")
 
 
 def test_the_check_notices_style_variables_without_a_value(open_gallery: OpenGallery) -> None:
@@ -168,68 +135,14 @@ def test_the_stage_plays_ballots_and_flights_or_shows_them_as_stills(
         assert page.locator("[data-flying] > *").evaluate(count_animations) == animations
 
 
-def test_the_service_figure_shows_each_outcome(open_gallery: OpenGallery) -> None:
+def test_the_gallery_records_a_lesson_and_the_picture_that_it_reviews(
+    open_gallery: OpenGallery,
+) -> None:
     page = open_gallery("laptop", "en")
-    for position, (selector, text) in SERVICES.items():
-        show(page, "one-name-for-many", position)
-        expect(page.locator(f"#place {selector}")).to_contain_text(text)
-        if position == "steer/after":
-            endpoint = page.locator("[data-kind=Pod]:has([data-matches])").get_attribute("data-key")
-            expect(page.locator("[data-from^=service]")).to_have_attribute("data-to", str(endpoint))
-            assert Axe().run(page).response["violations"] == []
-
-
-def test_the_pod_figure_shows_mount_paths_and_each_pods_tickets(open_gallery: OpenGallery) -> None:
-    page = open_gallery("laptop", "en")
-    paths, bicycles = (
-        page.locator("#place [data-wire] code"),
-        page.get_by_role("img", name="Bicycle"),
-    )
-
-    show(page, "two-programs-one-address", "mount/do")
-    expect(paths).to_have_text(["/shared"])
-    show(page, "two-programs-one-address", "mount/after")
-    expect(paths).to_have_text(["/prizes", "/shared"])
-    show(page, "two-programs-one-address", "copies/do")
-    expect(bicycles).to_have_count(0)
-    show(page, "two-programs-one-address", "copies/after")
-    expect(bicycles).to_have_count(3)
-
-
-def test_the_registry_has_the_base_image_before_the_first_push(open_gallery: OpenGallery) -> None:
-    page = open_gallery("laptop", "en")
-    show(page, "build-once-run-anywhere", "push/do")
+    lesson = "build-once-run-anywhere"
+    show(page, lesson, "push/do")
     expect(page.locator("[data-name=registry]")).to_have_text("registry python")
 
-
-def test_a_service_account_shows_its_namespace(open_gallery: OpenGallery) -> None:
-    page = open_gallery("phone", "en")
-    show(page, "grant-permissions", "rebind/after")
-    expect(page.locator("[data-name=subject]")).to_contain_text("namespace: default")
-
-
-def test_a_worker_that_the_text_names_is_in_view(open_gallery: OpenGallery) -> None:
-    page = open_gallery("phone", "ko")
-    for lesson, position in [
-        ("who-decides-who-works", "later/run"),
-        ("who-decides-who-works", "again/do"),
-        ("two-programs-one-address", "photo/predict"),
-    ]:
-        show(page, lesson, position)
-        expect(page.locator("#place [data-node=worker-4]")).to_be_in_viewport(ratio=0.9)
-
-
-def test_a_review_picture_shows_its_subject_but_not_the_answer(open_gallery: OpenGallery) -> None:
-    page = open_gallery("phone", "en")
-    review = page.locator(".review-stage")
-
-    show(page, "who-repairs-it-at-night", "evening/recall")
-    expect(review.get_by_text("orders")).to_be_in_viewport()
-
-    show(page, "it-scales-itself", "evening/recall")
-    expect(review).to_contain_text("worker-1")
-    expect(review).not_to_contain_text("Pending")
-
-    show(page, "a-node-dies", "friday/recall")
-    expect(review).to_contain_text("worker-1")
-    expect(review).not_to_contain_text("affected")
+    review = next(each for each in all_lessons()[lesson].positions() if each.endswith("/recall"))
+    show(page, lesson, review)
+    expect(page.locator(".review-stage")).to_contain_text("server-")

@@ -1,33 +1,13 @@
 """What the picture of the Ingress lesson shows while its lab is running."""
 
-from collections.abc import Iterator
-
 import pytest
 from playwright.sync_api import expect
 
+from tests.support.browser.browser_site import update_latest
 from tests.support.browser.course_player import CoursePlayer
 from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
-
-INGRESS = {
-    "match/after": ("[data-matched]", "/cart/win"),
-    "rule/do": ("[data-matched]", "web"),
-    "rule/after": ("[data-matched]", "/raffle"),
-    "stop/after": ("[data-to=door]", "647/s failing"),
-    "unlisted/after": ("[data-name=browser]", "503"),
-    "lock/predict": ("[data-name=browser]", "Not opened yet"),
-    "lock/after": ("[data-name=browser]", "Not secure"),
-    "authority/after": ("[data-name=files]", "raffle.key"),
-    "secret/after": ("[data-name=browser]", "200"),
-}
-
-
-def with_optional_part(player: CoursePlayer) -> Iterator[str]:
-    yield from player.positions()
-    player.page.get_by_role("button", name="Explore", exact=True).click()
-    expect(player.column).to_have_attribute("data-at", "https/say")
-    yield from player.positions()
 
 
 def check_a_typed_path_becomes_the_matching_rule(player: CoursePlayer) -> None:
@@ -41,23 +21,22 @@ def check_a_typed_path_becomes_the_matching_rule(player: CoursePlayer) -> None:
     expect(player.column).to_have_attribute("data-at", "match/after")
 
 
-def test_each_outcome_is_in_the_picture(visit: Visit) -> None:
-    player = CoursePlayer(visit("en", scheme="light", bypass_csp=True), "the-way-in-from-outside")
+def test_a_typed_path_is_matched_and_the_recap_leads_to_the_optional_part(visit: Visit) -> None:
+    player = CoursePlayer(visit(), "the-way-in-from-outside")
     next(player.positions())
     check_a_typed_path_becomes_the_matching_rule(player)
-    checked = set()
-    for position in with_optional_part(player):
-        if position in INGRESS:
-            selector, text = INGRESS[position]
-            expect(player.page.locator(f"#place {selector}")).to_contain_text(text)
-            checked.add(position)
-        if position == "stop/after":
-            expect(player.page.locator("#place [data-end=caller]")).to_contain_text("200 OK")
-            assert player.visitor.axe_violations() == []
+
+    page = player.page
+    player.wait_for_server()
+    update_latest(player.visitor.site, "lessons_run", "step = '', phase = '', done_at = begun_at")
+    page.reload()
+    expect(player.column.locator(".ending")).to_be_visible()
+
     # The recap gets the whole page.
-    expect(player.page.locator("#place")).to_be_hidden()
-    assert player.column.bounding_box()["width"] == player.page.viewport_size["width"]
-    assert checked == set(INGRESS)
+    expect(page.locator("#place")).to_be_hidden()
+    assert player.column.bounding_box()["width"] == page.viewport_size["width"]
+    page.get_by_role("button", name="Explore", exact=True).click()
+    expect(player.column).to_have_attribute("data-at", "https/say")
 
 
 @pytest.mark.parametrize(("rule", "fails"), [("/42*", ""), ("", "/7/photo")])

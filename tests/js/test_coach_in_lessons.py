@@ -9,6 +9,7 @@ from tests.support.coach_cases import (
     CORRECT_CHANGES,
     FAILED_TESTS,
     MISTAKES,
+    OUTCOMES,
     RESOURCES,
     Action,
     Edit,
@@ -16,7 +17,7 @@ from tests.support.coach_cases import (
     check_mistake,
 )
 from tests.support.coached_step import CHALLENGE, CoachedStep, find_lesson
-from tests.support.coaching import Call, read_tables, start_coach
+from tests.support.coaching import Call, start_coach
 
 CHALLENGE_MISTAKES = [case for case in MISTAKES if case[1] == CHALLENGE]
 
@@ -52,7 +53,7 @@ def test_a_failed_challenge_names_the_cause(call, lesson, id, actions, expected)
 
 
 def test_every_case_is_about_a_step_that_the_course_test_plays() -> None:
-    for lesson, id, *_ in (*MISTAKES, *CORRECT_CHANGES):
+    for lesson, id, *_ in (*MISTAKES, *CORRECT_CHANGES, *OUTCOMES):
         assert id == CHALLENGE or find_lesson(lesson).structure.step(id).do
 
 
@@ -78,58 +79,3 @@ def test_an_error_gives_way_to_a_reminder_once_the_file_is_edited(call) -> None:
 
     assert step.message["tone"] == "progress"
     assert "aren’t in the cluster yet" in step.message["symptom"]
-
-
-def test_a_slip_that_names_the_missing_flag_is_not_followed_by_the_same_advice(call) -> None:
-    step = play(
-        call,
-        3,
-        "help",
-        ["docker run -d --name web -p 8080:8080 --restart always shop.local/web:1.4"],
-    )
-
-    assert step.message["symptom"].endswith("to run it on server-b.")
-
-
-@pytest.mark.parametrize(
-    ("lesson", "id", "line"),
-    [
-        (4, "why", "kubectl describe pod search"),
-        (16, "log", "kubectl logs peek"),
-        (17, "evidence", "kubectl logs deploy/cart"),
-        (23, "stuck", "kubectl describe pdb search"),
-        (30, "why", "kubectl get pods"),
-        (31, "why", "kubectl describe rs photos"),
-    ],
-)
-def test_looking_in_a_sensible_place_is_not_a_mistake(call, lesson, id, line) -> None:
-    step = play(call, lesson, id, [line, 3])
-
-    assert not step.is_complete
-    assert step.message["tone"] == "progress"
-
-
-def test_the_database_lab_of_lesson_29_starts_without_a_problem(call) -> None:
-    step = play(call, 29, "order", [5])
-
-    assert read_tables(step.lab)["problem"] == {}
-
-
-def test_naming_the_default_container_is_not_blamed_for_another_mistake(call) -> None:
-    step = play(call, 9, "by-address", ["kubectl exec deploy/web -c web -- curl 10.244.11.2"])
-
-    assert step.message["symptom"] == "The port is missing. Without one, `curl` uses port 80."
-
-
-def test_applying_a_faulty_file_unchanged_does_not_list_its_faults(call) -> None:
-    step = play(call, 11, "own", [Edit("own.yaml", "kind", "kind"), 5])
-
-    assert step.message["name"] == "path"
-    assert "8080" not in step.message["symptom"]
-
-
-def test_a_name_of_the_learners_choice_is_not_called_wrong(call) -> None:
-    step = play(call, 27, "be-the-controller", ["kubectl run spare --image=nginx:1.27", 5])
-
-    assert step.message["name"] == "label"
-    assert "spare" not in step.message["symptom"]

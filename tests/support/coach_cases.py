@@ -4,12 +4,13 @@ test_course.py tries a step's cases in the labs of its playthrough. A challenge 
 test_coach_in_lessons.py tries those cases.
 """
 
+from collections.abc import Callable
 from typing import NamedTuple
 
 from clusterlab.content.lessons.checks import LessonChecks
 from simulation.scenarios.runner import Runner
 from tests.support.coached_step import CHALLENGE, CoachedStep
-from tests.support.coaching import Call
+from tests.support.coaching import Call, read_tables
 
 
 class Press(NamedTuple):
@@ -216,9 +217,79 @@ def check_correct_change(step: CoachedStep, actions: list[Action]) -> None:
     assert not any(message["tone"] == "mistake" for message in step.shown), (actions, step.shown)
 
 
+def check_looking_is_not_a_mistake(step: CoachedStep) -> None:
+    assert not step.is_complete
+    assert step.message["tone"] == "progress"
+
+
+def check_advice_is_not_repeated(step: CoachedStep) -> None:
+    assert step.message["symptom"].endswith("to run it on server-b.")
+
+
+def check_there_is_no_problem(step: CoachedStep) -> None:
+    assert read_tables(step.lab)["problem"] == {}
+
+
+def check_the_container_is_not_blamed(step: CoachedStep) -> None:
+    assert step.message["symptom"] == "The port is missing. Without one, `curl` uses port 80."
+
+
+def check_only_one_fault_is_named(step: CoachedStep) -> None:
+    assert step.message["name"] == "path"
+    assert "8080" not in step.message["symptom"]
+
+
+def check_the_name_is_not_called_wrong(step: CoachedStep) -> None:
+    assert step.message["name"] == "label"
+    assert "spare" not in step.message["symptom"]
+
+
+OUTCOMES = [
+    (4, "why", ["kubectl describe pod search", 3], check_looking_is_not_a_mistake),
+    (16, "log", ["kubectl logs peek", 3], check_looking_is_not_a_mistake),
+    (17, "evidence", ["kubectl logs deploy/cart", 3], check_looking_is_not_a_mistake),
+    (23, "stuck", ["kubectl describe pdb search", 3], check_looking_is_not_a_mistake),
+    (30, "why", ["kubectl get pods", 3], check_looking_is_not_a_mistake),
+    (31, "why", ["kubectl describe rs photos", 3], check_looking_is_not_a_mistake),
+    (
+        3,
+        "help",
+        ["docker run -d --name web -p 8080:8080 --restart always shop.local/web:1.4"],
+        check_advice_is_not_repeated,
+    ),
+    (29, "order", [5], check_there_is_no_problem),
+    (
+        9,
+        "by-address",
+        ["kubectl exec deploy/web -c web -- curl 10.244.11.2"],
+        check_the_container_is_not_blamed,
+    ),
+    (11, "own", [Edit("own.yaml", "kind", "kind"), 5], check_only_one_fault_is_named),
+    (
+        27,
+        "be-the-controller",
+        ["kubectl run spare --image=nginx:1.27", 5],
+        check_the_name_is_not_called_wrong,
+    ),
+]
+"""Actions, and a check of the step right after them."""
+
+
+def check_outcome(
+    step: CoachedStep, actions: list[Action], check: Callable[[CoachedStep], None]
+) -> None:
+    for action in actions:
+        act(step, action)
+    check(step)
+
+
 def check_steps(played: LessonChecks, starts: dict[str, Runner], call: Call) -> None:
     """Try the cases of a lesson that has been played. `starts` has each task's lab."""
-    for check, cases in ((check_mistake, MISTAKES), (check_correct_change, CORRECT_CHANGES)):
+    for check, cases in (
+        (check_mistake, MISTAKES),
+        (check_correct_change, CORRECT_CHANGES),
+        (check_outcome, OUTCOMES),
+    ):
         for number, id, *case in cases:
             if number == played.lesson.number and id != CHALLENGE:
                 check(CoachedStep(call, number, id, start=(starts[id], played.read)), *case)

@@ -38,6 +38,12 @@ def play_until(number: int, until: str) -> Playthrough:
     return playthrough
 
 
+@cache
+def open_challenge(number: int, seed: int) -> Snapshot:
+    """Return the lab that a variant of a lesson's challenge opens with."""
+    return open_task(load_challenge(find_lesson(number), seed))
+
+
 class CoachedStep:
     """A step's task, or the lesson's challenge, in a separate lab."""
 
@@ -92,7 +98,7 @@ class CoachedStep:
 
     def _open_challenge(self, seed: int) -> None:
         task = load_challenge(self._lesson, seed)
-        self._task, self._start = task, open_task(task)
+        self._task, self._start = task, open_challenge(self._lesson.number, seed)
         self.lab, self._variables, self.files = self._start.thaw(), task.variables, task.files
         self._observer = Runner(self.lab).observe(None)
         text, solutions = task.texts["en"].task, [task.definition.solution, *task.definition.also]

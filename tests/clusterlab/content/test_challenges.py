@@ -1,29 +1,24 @@
-"""Challenges can be solved, can't be passed by pressing buttons, and authors hear about their mistakes."""
+"""Challenges can be solved, and authors hear about their mistakes."""
 
 import shutil
 
 import pytest
 
 from clusterlab.content import packs
-from clusterlab.content.challenges.loader import SAMPLE_SEED, challenge_folder, fill, load_challenge
+from clusterlab.content.challenges.loader import challenge_folder
 from clusterlab.content.challenges.proof import prove_challenge, visit_challenge
 from clusterlab.content.control_proof import ControlCheck
-from clusterlab.content.lessons import controls, hands_on, registry
+from clusterlab.content.lessons import hands_on, registry
 from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import folders_of, prove
-from clusterlab.content.tasks.grader import grade
 from clusterlab.content.tasks.loader import read_definition
-from clusterlab.content.tasks.proof import open_task, seeds_for_cases
-from clusterlab.content.tasks.sandbox import open_sandbox
-from simulation.scenarios.runner import Snapshot
-from simulation.scenarios.script import ScriptError
+from clusterlab.content.tasks.proof import seeds_for_cases
 from tests.support.server.lesson_copies import change, copied
 
 pytestmark = pytest.mark.slow
 
 
 LESSONS = registry.course_lessons()
-WITH_CONTROLS = [name for name, each in LESSONS.items() if each.structure.challenge_step.controls]
 
 
 def challenge_cases():
@@ -40,39 +35,6 @@ def challenge_cases():
 @pytest.mark.parametrize(("name", "seed"), list(challenge_cases()))
 def test_every_case_of_every_challenge_is_proved(name, seed):
     assert prove_challenge(LESSONS[name], lambda line: None, [seed]) == []
-
-
-def press(runner, control, value, lines) -> bool:
-    """Choose an option for each of a control's items. Return whether the lab accepted any of them."""
-    accepted = []
-    for item in runner.value(control.each) if control.each else [""]:
-        filled = [line.replace("{item}", item).replace("{value}", value) for line in lines]
-        try:
-            accepted.append(not any(code for code, _ in runner.run(filled)))
-        except ScriptError:
-            # For example, a machine that's already on can't be powered on.
-            accepted.append(False)
-    return any(accepted)
-
-
-@pytest.mark.parametrize("name", WITH_CONTROLS)
-def test_no_challenge_is_passed_by_one_option_or_by_all_of_them_in_a_row(name):
-    structure = LESSONS[name].structure
-    task = load_challenge(LESSONS[name], SAMPLE_SEED)
-    start = open_task(task)
-    options = {}
-    for key, each in controls.controls_at(structure, structure.challenge_step, "challenge").items():
-        control = fill(each, task)
-        for value, lines in (controls.commands_by_option(control) or {"": control.run}).items():
-            options[key, value] = control, value, lines
-    accepted = set()
-
-    for presses in {*((each,) for each in options), tuple(options), tuple(reversed(options))}:
-        runner = open_sandbox(start, {})
-        accepted |= {each for each in presses if press(runner, *options[each])}
-        assert grade(task, start, Snapshot.temporary(runner.lab)).points < task.points, presses
-
-    assert accepted == options.keys()
 
 
 @pytest.fixture

@@ -14,9 +14,11 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, missed_questions
 from clusterlab.lessons.runs.task_outcomes import SOLVED
 from tests.mistakes.sample import check_sample
+from tests.support.browser.lesson_pictures import PICTURES
 from tests.support.browser.screen_checker import LAYOUTS, ScreenChecker, open_screen_checker
 from tests.support.coach_cases import check_steps
 from tests.support.coaching import Call, start_coach
+from tests.support.server.challenge_buttons import check_buttons_do_not_pass
 from tests.support.server.courses import enroll, new_course
 from tests.support.server.model_student import ModelStudent, RecordingLearner
 from tools.machine import find_chromium, headless_shell
@@ -62,6 +64,8 @@ def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, coach, mon
     assert student.problems == []
     check_every_phase_was_shown(student)
     check_credit(lesson)
+    if lesson.structure.challenge_step.controls:
+        check_buttons_do_not_pass(lesson, student.challenge_start)
     if coach:
         check_sample(student.checks, student.task_starts, coach)
         check_steps(student.checks, student.task_starts, coach)
@@ -70,6 +74,10 @@ def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, coach, mon
         pytest.skip("The lesson passed, but Chromium isn't installed to draw it")
     problems = player.check(lesson.name, student.recorder.frames, learners, layouts)
     assert not problems, "\n".join(problems)
+
+
+def test_every_picture_check_is_about_a_lesson_that_is_played():
+    assert {each.lesson for each in PICTURES} <= course_lessons().keys()
 
 
 def check_every_phase_was_shown(student: ModelStudent) -> None:

@@ -6,51 +6,26 @@ Playwright runs in its own thread, because Django refuses database calls in a th
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
+from functools import partial
 from itertools import product
 from typing import Any
 
 import msgspec
 from django.http import HttpRequest, HttpResponse
 from django.urls import path, re_path
-from playwright.sync_api import Browser, Error, Page, ViewportSize, sync_playwright
+from playwright.sync_api import Error, Page, sync_playwright
 
 from clusterlab.content.languages import LANGUAGES
 from tests.support.browser.chromium import CHROMIUM_FLAGS
 from tests.support.browser.evidence import TabLog, create_folder
-from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.gallery import SCREENS, UNPAINTED, open_gallery_page, painted, show
+from tests.support.browser.lesson_pictures import PICTURES
 from tools.gallery.server import serve_gallery
 
-SCREENS: dict[str, ViewportSize] = {
-    "phone": {"width": 390, "height": 664},
-    "laptop": {"width": 1366, "height": 650},
-}
 Layout = tuple[str, str]
 """A screen and a language."""
 LAYOUTS: list[Layout] = list(product(SCREENS, LANGUAGES))
-UNPAINTED = "body:not([data-painted]) { opacity: 0 }"
-"""Most checks need the layout, but not the pixels."""
 OTHER_PICTURE = {"drawing": "<p>Another lesson's picture, which that lesson's test draws.</p>"}
-
-
-def open_gallery_page(browser: Browser, url: str, screen: str, errors: set[str]) -> Page:
-    page = browser.new_page(
-        viewport=SCREENS[screen], has_touch=screen == "phone", reduced_motion="reduce"
-    )
-    page.set_default_timeout(WAIT_MAX_S * 1000)
-    page.on("pageerror", lambda error: errors.add(error.stack or error.message))
-    page.goto(url)
-    page.get_by_role("heading", name="PowerButton").wait_for()
-    return page
-
-
-@contextmanager
-def painted(page: Page) -> Iterator[None]:
-    """Undo `UNPAINTED`, for a screenshot or a check of contrast."""
-    page.evaluate("document.body.dataset.painted = ''")
-    try:
-        yield
-    finally:
-        page.evaluate("delete document.body.dataset.painted")
 
 
 class ScreenChecker:
@@ -79,10 +54,16 @@ class ScreenChecker:
         return self.thread.submit(self._check, lesson, list(names), layouts).result()
 
     def _check(self, lesson: str, names: list[str], layouts: list[Layout]) -> list[str]:
+        pictures = [each for each in PICTURES if each.lesson == lesson]
+        in_use = layouts
         try:
             problems = [each for name in names for each in self._draw(name, layouts)]
+            for check, _, shown_in, layout in pictures:
+                page, in_use = self.pages[layout], [layout]
+                with painted(page):
+                    check(page, partial(show, page, f"{lesson}-in-{shown_in}"))
         except (AssertionError, Error) as failure:
-            failure.add_note(self._save_screenshots(lesson, layouts))
+            failure.add_note(self._save_screenshots(lesson, in_use))
             raise
         lines = [
             *self.errors,
@@ -90,7 +71,7 @@ class ScreenChecker:
         ]
         if problems:
             layout, name, at, _ = problems[0]
-            self.pages[layout].evaluate("place => gallery.showScreen(...place)", [name, at])
+            show(self.pages[layout], name, at)
         return lines and [*lines, self._save_screenshots(lesson, layouts)]
 
     def _save_screenshots(self, lesson: str, layouts: list[Layout]) -> str:

@@ -48,6 +48,9 @@ FREEZE_CLOCKS = """() => {
 }"""
 
 
+expect.set_options(timeout=WAIT_MAX_S * 1000)
+
+
 def axe_violations(page: Page) -> list[str]:
     """Run axe. It's only added to a page once, because a second run of the same copy is faster."""
     if not page.evaluate("'axe' in window"):

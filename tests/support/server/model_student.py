@@ -19,7 +19,7 @@ from clusterlab.lessons.runs import run_labs
 from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
 from clusterlab.runtime.messaging.mailbox import Message, post
 from simulation.kernel.units import SECOND
-from simulation.scenarios.runner import Runner
+from simulation.scenarios.runner import Runner, Snapshot
 from simulation.terminal.sent_requests import collect_latest_request
 from tests.support.server.learner import Learner
 from tools.gallery.recorder import FrameRecorder
@@ -76,6 +76,7 @@ class ModelStudent(RecordingLearner):
         self.pictures, self.controls = PictureCheck(lesson), ControlCheck(lesson)
         self.recorder = FrameRecorder(lesson)
         self.task_starts: dict[str, Runner] = {}
+        self.challenge_start: Snapshot | None = None
 
     @property
     def problems(self) -> list[str]:
@@ -190,6 +191,7 @@ class ModelStudent(RecordingLearner):
 
     def _challenge(self, step) -> None:
         task = load_challenge(self.content, SAMPLE_SEED)
+        self.challenge_start = Snapshot.temporary(self.hosted.universe)
         hints = [f"hint-{number}" for number in range(1, len(task.texts["en"].hints.items))]
         assert len(hints) == len(step.challenge.hints_done)
         assert not any(self._readings(hints)), "a hint is done before the learner acts"

@@ -1,0 +1,157 @@
+"""What particular screens of the lessons show. test_course.py runs these checks on its recordings."""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from playwright.sync_api import Page, expect
+
+from tests.support.browser.visitor import axe_violations
+
+Show = Callable[[str], None]
+"""Shows a position of the lesson."""
+Check = Callable[[Page, Show], None]
+REVIEW = "review of the lesson"
+SERVICES = {
+    "lost/say": ("[data-end=caller]", "Name not found"),
+    "ready/after": ("[data-phase=unready]", "not ready"),
+    "steer/after": ("[data-kind=Pod] [data-matches]", "app=test"),
+    "kept/after": ("[data-replies]", "12345678"),
+    "write/do": ("[data-anchor=pods]", "8080"),
+    "node-port/after": ("[data-address]", "200"),
+    "outage/after": ("[data-page]", "can’t be reached"),
+    "balancer/after": ("[data-name=balancer]", "<pending>"),
+    "external-ip/after": ("[data-address]", "200"),
+}
+
+BREAKAGES = {
+    "cut off": ("ready/after", "#place [data-phase] b { max-width: 1em; overflow: hidden }"),
+    "overlap": ("ready/after", "#place [data-phase] { display: grid; > * { grid-area: 1 / 1 } }"),
+    "highlight out of view": ("lost/say", "#place .lit { translate: 200vw }"),
+    "empty style variable: --lost": ("ready/after", "#place { color: var(--lost) }"),
+    "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
+}
+INGRESS = {
+    "match/after": ("[data-matched]", "/cart/win"),
+    "rule/do": ("[data-matched]", "web"),
+    "rule/after": ("[data-matched]", "/raffle"),
+    "stop/after": ("[data-to=door]", "647/s failing"),
+    "unlisted/after": ("[data-name=browser]", "503"),
+    "lock/predict": ("[data-name=browser]", "Not opened yet"),
+    "lock/after": ("[data-name=browser]", "Not secure"),
+    "authority/after": ("[data-name=files]", "raffle.key"),
+    "secret/after": ("[data-name=browser]", "200"),
+}
+
+
+class Picture(NamedTuple):
+    """A check, and the recording and layout that it needs."""
+
+    check: Check
+    lesson: str
+    shown_in: str
+    layout: tuple[str, str]
+
+
+PICTURES: list[Picture] = []
+
+
+def about(
+    lesson: str, screen: str, language: str, reviewed_in: str = ""
+) -> Callable[[Check], Check]:
+    """Register a check of a lesson's screens, or of its review in a later lesson."""
+
+    def register(check: Check) -> Check:
+        PICTURES.append(Picture(check, lesson, reviewed_in or lesson, (screen, language)))
+        return check
+
+    return register
+
+
+@about("one-name-for-many", "laptop", "en")
+def check_the_check_notices_each_kind_of_problem(page: Page, show: Show) -> None:
+    for problem, (position, css) in BREAKAGES.items():
+        show(position)
+        assert page.evaluate("gallery.findLayoutProblems()") == []
+
+        style = page.add_style_tag(content=css)
+        found = page.evaluate("gallery.findLayoutProblems()")
+        style.evaluate("style => style.remove()")
+
+        assert problem in " ".join(found)
+
+
+@about("one-name-for-many", "laptop", "en")
+def check_the_service_figure_shows_each_outcome(page: Page, show: Show) -> None:
+    for position, (selector, text) in SERVICES.items():
+        show(position)
+        expect(page.locator(f"#place {selector}")).to_contain_text(text)
+        if position == "steer/after":
+            endpoint = page.locator("[data-kind=Pod]:has([data-matches])").get_attribute("data-key")
+            expect(page.locator("[data-from^=service]")).to_have_attribute("data-to", str(endpoint))
+            assert axe_violations(page) == []
+
+
+@about("two-programs-one-address", "laptop", "en")
+def check_the_pod_figure_shows_mount_paths_and_each_pods_tickets(page: Page, show: Show) -> None:
+    paths, bicycles = (
+        page.locator("#place [data-wire] code"),
+        page.get_by_role("img", name="Bicycle"),
+    )
+
+    show("mount/do")
+    expect(paths).to_have_text(["/shared"])
+    show("mount/after")
+    expect(paths).to_have_text(["/prizes", "/shared"])
+    show("copies/do")
+    expect(bicycles).to_have_count(0)
+    show("copies/after")
+    expect(bicycles).to_have_count(3)
+
+
+@about("grant-permissions", "phone", "en")
+def check_a_service_account_shows_its_namespace(page: Page, show: Show) -> None:
+    show("rebind/after")
+    expect(page.locator("[data-name=subject]")).to_contain_text("namespace: default")
+
+
+@about("the-way-in-from-outside", "laptop", "en")
+def check_the_ingress_figure_shows_each_outcome(page: Page, show: Show) -> None:
+    for position, (selector, text) in INGRESS.items():
+        show(position)
+        expect(page.locator(f"#place {selector}")).to_contain_text(text)
+        if position == "stop/after":
+            expect(page.locator("#place [data-end=caller]")).to_contain_text("200 OK")
+            assert axe_violations(page) == []
+
+
+@about("who-decides-who-works", "phone", "ko")
+def check_the_worker_that_the_text_names_is_in_view(page: Page, show: Show) -> None:
+    for position in ("later/run", "again/do"):
+        show(position)
+        expect(page.locator("#place [data-node=worker-4]")).to_be_in_viewport(ratio=0.9)
+
+
+@about("two-programs-one-address", "phone", "ko")
+def check_the_worker_that_the_question_names_is_in_view(page: Page, show: Show) -> None:
+    show("photo/predict")
+    expect(page.locator("#place [data-node=worker-4]")).to_be_in_viewport(ratio=0.9)
+
+
+@about("build-once-run-anywhere", "phone", "en", reviewed_in="who-repairs-it-at-night")
+def check_a_review_shows_its_subject(page: Page, show: Show) -> None:
+    show(REVIEW)
+    expect(page.locator(".review-stage").get_by_text("orders")).to_be_in_viewport()
+
+
+@about("who-decides-who-works", "phone", "en", reviewed_in="it-scales-itself")
+def check_the_review_of_scheduling_hides_its_answer(page: Page, show: Show) -> None:
+    show(REVIEW)
+    expect(page.locator(".review-stage")).to_contain_text("worker-1")
+    expect(page.locator(".review-stage")).not_to_contain_text("Pending")
+
+
+@about("nobody-left-to-decide", "phone", "en", reviewed_in="a-node-dies")
+def check_the_review_of_the_control_plane_hides_its_answer(page: Page, show: Show) -> None:
+    show(REVIEW)
+    expect(page.locator(".review-stage")).to_contain_text("worker-1")
+    expect(page.locator(".review-stage")).not_to_contain_text("affected")
