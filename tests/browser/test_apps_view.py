@@ -5,7 +5,9 @@ import json
 import pytest
 from playwright.sync_api import Locator, expect
 
+from tests.support.browser.recorded_lab import RecordedLab
 from tests.support.browser.visitor import PHONE, Visit, Visitor
+from tests.support.engine import problem_cases
 from tests.support.engine.problem_cases import CASES, deployment, manifest
 
 pytestmark = pytest.mark.slow
@@ -167,14 +169,18 @@ def many_apps() -> str:
 def test_sixty_workloads_with_long_names_fit_and_can_be_searched(
     visit: Visit, lang: str, scheme: str, screen: dict
 ) -> None:
-    visitor = visit(lang, scheme=scheme, panels="", bypass_csp=True, **screen).open_lab()
-    play(visitor, [many_apps(), *CASES["selector"].breaks, *CASES["policy"].breaks, 20])
+    visitor = visit(lang, scheme=scheme, panels="", bypass_csp=True, **screen)
+    lab = RecordedLab(visitor)
+    problem_cases.play(
+        lab.engine, [many_apps(), *CASES["selector"].breaks, *CASES["policy"].breaks]
+    )
+    lab.show("wait 25s")
 
     apps = show_apps(visitor)
 
     expect(apps.locator("[data-app][role=group]")).to_have_count(64)
     expect(apps.locator("[data-fit~=cubes] [data-kind=Pod]")).to_have_count(14)
-    assert visitor.page.evaluate(OVERFLOWS) == []
+    visitor.wait_for_value(lambda: visitor.page.evaluate(OVERFLOWS), [])
     visitor.page.get_by_role("searchbox").fill("shop.local")
     expect(apps.locator("[data-app][role=group]")).to_have_count(3)
     assert visitor.axe_violations() == []

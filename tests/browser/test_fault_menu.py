@@ -3,6 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.support.browser.lab_checks import (
+    check_the_first_screen_scales_and_powers_off_with_one_click,
+)
 from tests.support.browser.visitor import PHONE, Visit
 
 pytestmark = pytest.mark.slow
@@ -49,3 +52,4 @@ def test_a_phone_fills_the_workers_and_can_undo_that_after_a_reload(visit: Visit
     learner.from_fault_menu("Scale web back to 6").click()
     learner.advance(60)
     expect(page.locator("[data-kind=Pod][data-key^='default/web-']")).to_have_count(6)
+    check_the_first_screen_scales_and_powers_off_with_one_click(learner)

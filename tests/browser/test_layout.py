@@ -1,9 +1,9 @@
-"""Nothing moves under the pointer or overflows its frame, on any screen."""
+"""Nothing moves under the pointer while a live lab responds. test_screens.py checks the still screens."""
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browser.visitor import ALL_PANELS, Visit, Visitor, replace_text
+from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
 
@@ -14,26 +14,6 @@ BUTTONS = """() => Object.fromEntries(
     return [name, [x, y, width, height].map(Math.round)];
   }))"""
 
-OUT_OF_FRAME = """() => {
-  const found = [];
-  const texts = [...document.querySelectorAll("#scene :is(b, small, [data-level])")]
-    .filter((text) => text.textContent && text.checkVisibility());
-  texts.forEach((text, i) => {
-    const a = text.getBoundingClientRect();
-    for (const selector of ["[data-kind], [data-tag], #scene", "[data-node], [data-card], #scene", "#scene"]) {
-      // A pod that doesn't fit is meant to stick out of its worker, so it is its label's frame.
-      const frame = text.closest(selector === "#scene" ? selector : `[data-wanted], ${selector}`).getBoundingClientRect();
-      if (a.left < frame.left - 1 || a.right > frame.right + 1) found.push(`out of its frame: ${text.textContent}`);
-    }
-    for (const other of texts.slice(i + 1).filter((each) => !text.contains(each))) {
-      const b = other.getBoundingClientRect();
-      const wide = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-      const high = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-      if (wide > 1 && high > 3) found.push(`over each other: ${text.textContent}, ${other.textContent}`);
-    }
-  });
-  return found;
-}"""
 
 MANIFEST = """apiVersion: apps/v1
 kind: Deployment
@@ -87,46 +67,6 @@ def check_looking_back_keeps_the_diagrams_size_and_shows_the_playhead(learner: V
     assert strip and hand and 0 <= hand["x"] + hand["width"] / 2 - strip["x"] <= strip["width"]
 
 
-def expect_labels_in_frames(visitor: Visitor) -> None:
-    """Wait until no label in the diagram overflows or overlaps another."""
-
-    def misplaced() -> list[str]:
-        return visitor.page.evaluate(OUT_OF_FRAME)
-
-    visitor.wait_for_redraw()
-    visitor.wait_until(lambda: misplaced() == [], misplaced)
-
-
-@pytest.mark.parametrize("lang", ["ko", "en"])
-def test_labels_in_the_diagram_stay_in_their_frames(visit: Visit, lang: str) -> None:
-    learner = visit(lang, panels=ALL_PANELS).open_lab()
-    page = learner.page
-    editor = learner.open_editor()
-    expect(editor).to_have_accessible_name({"ko": "YAML 편집기", "en": "YAML editor"}[lang])
-    replace_text(editor, MANIFEST)
-    editor.press("Control+Enter")
-    learner.advance_until(page.locator("#editor .said", has_text="created"))
-    page.locator("[data-tab=terminal]").click()
-    learner.enter_command("kubectl cordon worker-2")
-    learner.advance_until_output("cordoned")
-    learner.select("Node", "worker-1")
-    page.locator("#inspector button[data-do=cut]").first.click()
-    page.locator("#inspector [data-close]").click()
-    learner.advance(5)
-    expect_labels_in_frames(learner)
-    learner.power_off("worker-4")
-    learner.advance_until_not_ready("worker-4")
-
-    expect_labels_in_frames(learner)
-    for width, height in ((1920, 1080), (390, 844)):
-        learner.resize(width, height)
-        expect_labels_in_frames(learner)
-        assert page.evaluate("document.documentElement.scrollWidth") <= width
-    page.set_viewport_size({"width": 1920, "height": 1080})
-    learner.open_projector()
-    expect_labels_in_frames(learner)
-
-
 def check_the_questions_after_an_outage_leave_the_story_visible(learner: Visitor) -> None:
     page = learner.page
     learner.select("Node", "worker-3")
@@ -136,55 +76,6 @@ def check_the_questions_after_an_outage_leave_the_story_visible(learner: Visitor
 
     expect(learner.story("[data-question]").first).to_be_visible()
     expect(learner.story("li").first).to_be_in_viewport()
-
-
-TERM_AT = """([x, y]) => document.elementFromPoint(x, y)?.closest("[data-term]")?.dataset.term"""
-
-
-def check_each_part_of_the_diagram_explains_its_own_term(learner: Visitor) -> None:
-    page = learner.page
-
-    def term_at(selector: str, across: float, down: float) -> object:
-        box = page.locator(selector).first.bounding_box()
-        assert box
-        at = [box["x"] + box["width"] * across, box["y"] + box["height"] * down]
-        return page.evaluate(TERM_AT, at)
-
-    learner.toggle_details()
-    quorum = "#scene [data-term=quorum]"
-    expect(page.locator(quorum)).to_be_visible()
-    assert [term_at(quorum, share / 10, 0.5) for share in range(1, 10)] == ["quorum"] * 9
-    for term in ("service", "endpoint", "requested", "used"):
-        assert term_at(f"#scene [data-term={term}]", 0.5, 0.5) == term
-    learner.toggle_details()
-
-
-def check_pods_are_in_their_reading_order(learner: Visitor) -> None:
-    page = learner.page
-    rows = page.evaluate(
-        """() => [...document.querySelectorAll("#scene [data-kind=Pod]")].map((pod) => {
-          const { x, y } = pod.getBoundingClientRect();
-          return [pod.closest("[data-node]").dataset.node, Math.round(y), Math.round(x)];
-        })"""
-    )
-    assert len(rows) > 8
-    assert rows == sorted(rows)
-
-    page.locator("#scene [data-kind=Pod]").first.click()
-    expect(page.locator("#inspector header")).to_be_visible()
-    expect(page.locator("#inspector header .pick")).to_have_count(0)
-
-
-def check_the_pods_of_the_system_have_readable_names(learner: Visitor) -> None:
-    page = learner.page
-
-    learner.from_menu("#system").click()
-
-    expect(page.locator("#scene [data-kind=Pod]", has_text="kindnet").first).to_be_visible()
-    cut_off = page.locator("#scene [data-kind=Pod] b").evaluate_all(
-        "names => names.filter(b => b.scrollWidth > b.clientWidth).map(b => b.textContent)"
-    )
-    assert cut_off == []
 
 
 def check_share_copies_and_closes(learner: Visitor) -> None:
@@ -233,10 +124,6 @@ def check_the_editor_says_how_to_leave_it_and_keeps_its_row(learner: Visitor) ->
 
 def test_exploring_a_lab_before_and_after_an_outage(visit: Visit) -> None:
     learner = visit(panels="", permissions=["clipboard-read", "clipboard-write"]).open_lab()
-    check_each_part_of_the_diagram_explains_its_own_term(learner)
-    check_pods_are_in_their_reading_order(learner)
-    check_the_pods_of_the_system_have_readable_names(learner)
-    learner.from_menu("#system").click()
     check_share_copies_and_closes(learner)
     check_the_questions_after_an_outage_leave_the_story_visible(learner)
     learner.from_menu("#show-charts").click()

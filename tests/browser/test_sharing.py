@@ -1,4 +1,4 @@
-"""Shared labs, server failures, the projector view and different screen sizes."""
+"""Shared labs, server failures and the projector view."""
 
 import json
 import re
@@ -12,7 +12,7 @@ from websockets.sync.client import connect
 from clusterlab.labs import limits
 from tests.support.browser.lab_checks import SMALL_TEXTS
 from tests.support.browser.limits import WAIT_MAX_S
-from tests.support.browser.visitor import ALL_PANELS, Visit, Visitor
+from tests.support.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow
@@ -165,42 +165,6 @@ def check_a_machine_can_be_chosen_on_the_projector_by_key(teacher: Visitor) -> N
     page.keyboard.press("Escape")
 
     expect(frame).to_have_count(0)
-
-
-# A pod's badge is meant to stick out of it.
-CUT_OFF = """() => [...document.querySelectorAll("button, h1, h2, dt, dd b, .pill, label")]
-  .filter((node) => node.offsetParent && node.textContent && node.scrollWidth > node.clientWidth + 1
-    && !node.closest(".unseen, [data-stage] [data-phase]")
-    && getComputedStyle(node).display !== "inline" && !node.querySelector("code"))
-  .map((node) => node.textContent.trim().slice(0, 40))"""
-
-
-@pytest.mark.parametrize(
-    ("lang", "width", "height", "scheme"),
-    [
-        ("ko", 360, 780, "dark"),
-        ("en", 360, 780, "dark"),
-        ("ko", 1440, 900, "light"),
-        ("en", 1440, 900, "light"),
-        pytest.param("ko", 1920, 1080, "dark", marks=pytest.mark.soak),
-        pytest.param("en", 1920, 1080, "dark", marks=pytest.mark.soak),
-    ],
-)
-def test_nothing_is_cut_off(visit: Visit, lang: str, width: int, height: int, scheme: str) -> None:
-    learner = visit(lang, width, height, scheme, panels=ALL_PANELS).open_lab()
-    page = learner.page
-
-    assert page.evaluate(CUT_OFF) == []
-    assert page.evaluate("document.documentElement.scrollWidth") <= width
-    learner.select("Node", "worker-2")
-    expect(page.locator("#inspector header")).to_contain_text("worker-2")
-    page.locator("#inspector button[data-do=power-off]").click()
-    page.locator("#inspector [data-close]").click()
-    expect(learner.story("[data-level=bad]").first).to_be_attached()
-    assert page.evaluate(CUT_OFF) == []
-    learner.select("Node", "worker-1")
-    expect(page.locator("#inspector header")).to_contain_text("worker-1")
-    assert page.evaluate(CUT_OFF) == []
 
 
 def test_the_projector_of_a_healthy_lab(visit: Visit) -> None:

@@ -225,15 +225,3 @@ def test_pods_are_scheduled_while_the_picture_is_hidden(visit: Visit) -> None:
 
     expect(page.locator("[data-node] [data-key^='default/pay-']")).to_have_count(2)
     assert learner.errors == []
-
-
-def test_a_phone_shows_the_whole_warning_about_a_missing_ingress_controller(visit: Visit) -> None:
-    learner = visit("en", 1280, 630, panels="").open_lab()
-    learner.kubectl("scale deployment --all -n ingress-nginx --replicas=0")
-    learner.advance(60)
-
-    learner.page.set_viewport_size({"width": 390, "height": 664})
-
-    expect(learner.page.locator("[data-shape=narrow] [data-term=failed]").first).to_be_visible()
-    warning = learner.page.locator("[data-shape=narrow] [data-term=no-controller]")
-    expect(warning).to_be_in_viewport(ratio=1)

@@ -1,21 +1,27 @@
-"""Tooltips by mouse, touch and keyboard, and feedback on buttons."""
+"""Tooltips by mouse, touch and keyboard, and feedback on buttons, on recorded frames."""
 
 import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.lab_checks import (
     check_terms_in_sentences_are_marked_and_explained,
-    check_the_first_screen_scales_and_powers_off_with_one_click,
 )
+from tests.support.browser.recorded_lab import RecordedLab
 from tests.support.browser.visitor import PHONE, Visit, Visitor
 
 pytestmark = pytest.mark.slow
 
 
-def open_with_fake_timers(visitor: Visitor) -> Visitor:
+def open_with_fake_timers(visitor: Visitor) -> RecordedLab:
     """Open a lab in a page whose timers `assert_tip_settles` can fire."""
-    visitor.page.clock.install()
-    return visitor.open_lab()
+    context = visitor.page.context
+    # The fake clock stamps an event when the page first reads it, so a tap on a busy page would be a long press.
+    context.add_init_script(
+        "window.stamp = Object.getOwnPropertyDescriptor(Event.prototype, 'timeStamp')"
+    )
+    context.clock.install()
+    context.add_init_script("Object.defineProperty(Event.prototype, 'timeStamp', window.stamp)")
+    return RecordedLab(visitor)
 
 
 def assert_tip_settles(visitor: Visitor, is_visible: bool) -> None:
@@ -30,9 +36,10 @@ def wait_for_terms(visitor: Visitor) -> None:
     expect(visitor.story(".term").first).to_be_attached()
 
 
-def check_a_tooltip_stays_when_the_focused_button_is_removed(learner: Visitor) -> None:
-    page = learner.page
+def check_a_tooltip_stays_when_the_focused_button_is_removed(lab: RecordedLab) -> None:
+    learner, page = lab.visitor, lab.page
     page.locator("#picture").get_by_role("button", name="Power off worker-1").click()
+    lab.show("power-off worker-1")
     pressed = page.locator("#picture").get_by_role("button", name="Power on worker-1")
     expect(pressed).to_be_focused()
 
@@ -48,7 +55,6 @@ def check_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(
     learner: Visitor,
 ) -> None:
     page = learner.page
-    learner.advance_until_not_ready("worker-3")
     # Clicking a term in one of the story's lines would open that line.
     learner.story("[data-question] summary").click()
     word = learner.story("[data-question] [data-term=notready]")
@@ -78,8 +84,8 @@ def check_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(learne
     assert_tip_settles(learner, is_visible=False)
 
 
-def check_a_long_press_explains_a_button_and_does_not_press_it(learner: Visitor) -> None:
-    page = learner.page
+def check_a_long_press_explains_a_button_and_does_not_press_it(lab: RecordedLab) -> None:
+    learner, page = lab.visitor, lab.page
     expect(page.locator("#tip")).to_be_attached()
     button = page.get_by_role("button", name="Play", exact=True)
     button.scroll_into_view_if_needed()
@@ -93,14 +99,13 @@ def check_a_long_press_explains_a_button_and_does_not_press_it(learner: Visitor)
     expect(page.locator("#tip b")).to_contain_text("Pause")
     tool.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
-    learner.sync()
+    learner.wait_for_redraw()
     expect(page.locator("#tip")).to_be_visible()
-    # Pressing Play would have started the lab.
-    expect(page.locator("#pace")).to_contain_text("Paused")
+    assert lab.orders == []
 
 
-def check_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(learner: Visitor) -> None:
-    page = learner.page
+def check_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(lab: RecordedLab) -> None:
+    learner, page = lab.visitor, lab.page
     expect(page.locator("#tip")).to_be_attached()
     button = learner.machine_row("worker-3").locator("button[data-do=power-off]")
     button.scroll_into_view_if_needed()
@@ -109,6 +114,7 @@ def check_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(learner: Vis
     page.mouse.move(box["x"] + 10, box["y"] + 10)
     page.mouse.down()
     page.mouse.up()
+    lab.show("power-off worker-3")
     expect(learner.story("li").first).to_be_visible()
     page.mouse.move(box["x"] + 11, box["y"] + 11)
 
@@ -130,38 +136,21 @@ def check_the_focus_moves_to_the_story_when_its_button_disappears(learner: Visit
     page.keyboard.press("Escape")
 
 
-def check_a_button_keeps_the_focus_when_it_becomes_disabled(learner: Visitor) -> None:
-    page = learner.page
-    learner.power_off("worker-2")
+def check_a_button_keeps_the_focus_when_it_becomes_disabled(lab: RecordedLab) -> None:
+    learner, page = lab.visitor, lab.page
+    lab.show("power-off worker-2")
     switch = learner.machine_row("worker-2").locator("[data-power]")
     switch.focus()
 
     page.keyboard.press("Enter")
+    lab.show("power-on worker-2")
 
     expect(switch).to_have_attribute("aria-disabled", "true")
     expect(switch).to_be_focused()
 
 
-def test_tooltips_and_focus_during_an_outage(visit: Visit) -> None:
-    learner = open_with_fake_timers(visit())
-    check_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(learner)
-    check_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(learner)
-    check_terms_in_sentences_are_marked_and_explained(learner, "pod")
-    check_the_focus_moves_to_the_story_when_its_button_disappears(learner)
-    check_a_button_keeps_the_focus_when_it_becomes_disabled(learner)
-    check_a_tooltip_stays_when_the_focused_button_is_removed(learner)
-
-
-def test_buttons_and_tooltips_on_a_phone(visit: Visit) -> None:
-    learner = open_with_fake_timers(visit(panels="", **PHONE))
-    check_the_first_screen_scales_and_powers_off_with_one_click(learner)
-    check_a_long_press_explains_a_button_and_does_not_press_it(learner)
-    learner.page.locator("[data-opens=story]").tap()
-    check_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(learner)
-
-
-def test_a_short_tap_presses_a_button_even_if_the_page_is_slow_to_notice(visit: Visit) -> None:
-    page = visit(panels="", **PHONE).open_lab().page
+def check_a_short_tap_presses_a_button_even_if_the_page_is_slow_to_notice(lab: RecordedLab) -> None:
+    page = lab.page
     button = page.get_by_role("button", name="Power off worker-1")
     release = button.evaluate_handle("""button => {
       const [down, up] = ["pointerdown", "pointerup"].map(
@@ -174,4 +163,27 @@ def test_a_short_tap_presses_a_button_even_if_the_page_is_slow_to_notice(visit: 
 
     release.evaluate("release => release()")
 
-    expect(page.get_by_role("button", name="Power on worker-1")).to_be_visible()
+    lab.visitor.wait_for_value(lambda: lab.orders, [{"do": "power-off", "node": "worker-1"}])
+    lab.orders.clear()
+
+
+def test_tooltips_and_focus_during_an_outage(visit: Visit) -> None:
+    lab = open_with_fake_timers(visit())
+    learner = lab.visitor
+    check_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(lab)
+    lab.show("wait 1m")
+    check_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(learner)
+    check_terms_in_sentences_are_marked_and_explained(learner, "pod")
+    check_the_focus_moves_to_the_story_when_its_button_disappears(learner)
+    check_a_button_keeps_the_focus_when_it_becomes_disabled(lab)
+    check_a_tooltip_stays_when_the_focused_button_is_removed(lab)
+
+
+def test_buttons_and_tooltips_on_a_phone(visit: Visit) -> None:
+    lab = open_with_fake_timers(visit(panels="", **PHONE))
+    learner = lab.visitor
+    check_a_short_tap_presses_a_button_even_if_the_page_is_slow_to_notice(lab)
+    lab.show("power-off worker-1")
+    check_a_long_press_explains_a_button_and_does_not_press_it(lab)
+    learner.page.locator("[data-opens=story]").tap()
+    check_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(learner)

@@ -6,15 +6,13 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.course_player import CoursePlayer
+from tests.support.browser.lab_checks import expect_all_in_view
 from tests.support.browser.learner import Learner
 from tests.support.browser.visitor import PHONE, replace_text
 
 pytestmark = pytest.mark.slow
 
 SMALL_PHONE = {**PHONE, "height": 664}
-SMALLEST_TEXT_PX = """() => Math.min(...[...document.querySelectorAll("#diagram *")]
-  .filter((each) => each.checkVisibility() && [...each.childNodes].some((node) => node.data?.trim()))
-  .map((each) => parseFloat(getComputedStyle(each).fontSize)))"""
 SMALL_CONTROLS = """() => [...document.querySelectorAll(":is(.top, #controls) :is(a, button, summary), #dock [role=tab], #fold")]
   .filter((each) => each.checkVisibility() && Math.min(each.offsetWidth, each.offsetHeight) < 40)
   .map((each) => each.outerHTML)"""
@@ -35,12 +33,6 @@ VIRTUAL_NODES = """() => {
 }"""
 
 
-def expect_all_in_view(locator, at_least):
-    expect(locator.nth(at_least - 1)).to_be_attached()
-    for each in locator.all():
-        expect(each).to_be_in_viewport(ratio=0.99)
-
-
 def drag(page, label, dx, dy):
     box = page.get_by_role("separator", name=label).bounding_box()
     x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
@@ -48,30 +40,6 @@ def drag(page, label, dx, dy):
     page.mouse.down()
     page.mouse.move(x + dx, y + dy)
     page.mouse.up()
-
-
-@pytest.mark.parametrize("lang", ["ko", "en"])
-def test_a_small_laptop_shows_the_whole_cluster_beside_the_tools(visit, lang):
-    learner = visit(lang, 1280, 630, panels="terminal").open_lab()
-    page = learner.page
-
-    learner.enter_command("kubectl get pods")
-    learner.wait_for_output("report")
-
-    expect_all_in_view(page.locator("#picture [data-kind=Node]"), at_least=7)
-    expect_all_in_view(page.locator("#picture [data-kind=Pod]"), at_least=12)
-    assert 10.99 <= page.evaluate(SMALLEST_TEXT_PX) < 20
-    screen = page.locator("#terminal [role=log]")
-    assert screen.evaluate("screen => screen.scrollWidth <= screen.clientWidth")
-    picture = page.locator("#picture").bounding_box()
-
-    replace_text(learner.open_editor(), "\n".join(f"# line {n}" for n in range(16)))
-    expect_all_in_view(page.locator("#editor .cm-line"), at_least=16)
-    learner.select("Node", "worker-1")
-    expect(page.locator("#inspector header")).to_contain_text("worker-1")
-    assert page.locator("#picture").bounding_box() == picture
-    page.keyboard.press("Escape")
-    expect(page.locator("#editor")).to_be_visible()
 
 
 def check_the_skip_link_leads_into_the_picture(page):

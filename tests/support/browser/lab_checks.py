@@ -47,3 +47,9 @@ SMALL_TEXTS = """() => {
   }
   return found;
 }"""
+
+
+def expect_all_in_view(locator, at_least):
+    expect(locator.nth(at_least - 1)).to_be_attached()
+    for each in locator.all():
+        expect(each).to_be_in_viewport(ratio=0.99)
