@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { connectedVoters } from "../../static/js/cluster/quorum.ts";
+import { connectedVoters } from "../../static/js/core/quorum.ts";
 import { withFacts } from "../../static/js/core/older-frames.ts";
 import { ballotOf, buildingsOf, changeOf } from "../../static/js/views/stage/model/votes.ts";
 

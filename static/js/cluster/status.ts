@@ -1,6 +1,6 @@
 // The words and colors for the status of a pod or a node.
 
-import { quorumOf } from "./quorum.ts";
+import { quorumOf } from "../core/quorum.ts";
 import { t } from "../words.js";
 import type { PodRow, Tables } from "../core/rows.ts";
 

@@ -1,7 +1,7 @@
 // Short descriptions of nodes, etcd and cables, shared by pictures and panels.
 
 import { EVERYTHING } from "../state/links.js";
-import { quorumOf } from "./quorum.ts";
+import { quorumOf } from "../core/quorum.ts";
 import { between, span, t } from "../words.js";
 import type { LinkRow, MachineRow, NodeRow, Tables } from "../core/rows.ts";
 

@@ -2,7 +2,7 @@
 // why single pods are not: what they request is more than any node has left.
 
 import { t } from "../words.js";
-import { quorumOf } from "../cluster/quorum.ts";
+import { quorumOf } from "../core/quorum.ts";
 import { shortage } from "./room.js";
 
 /**

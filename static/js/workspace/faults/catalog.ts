@@ -4,7 +4,7 @@ import type { Action } from "../../cluster/action.ts";
 import { namesOf, scalableWorkloads } from "../../cluster/inventory.ts";
 import { isMany } from "../../cluster/size.ts";
 import type { MachineRow, Tables, WorkloadRow } from "../../core/rows.ts";
-import { connectedVoters, quorumOf } from "../../cluster/quorum.ts";
+import { connectedVoters, quorumOf } from "../../core/quorum.ts";
 import { listed, number, t } from "../../words.js";
 
 /** The large scenario's pool of cheap nodes. */

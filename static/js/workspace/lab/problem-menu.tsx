@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { explanation, nameOf } from "../../cluster/problems.js";
 import type { Reason, Store } from "../../core/lab.ts";
 import { Live } from "../../core/signals.ts";
-import { quorumOf } from "../../cluster/quorum.ts";
+import { quorumOf } from "../../core/quorum.ts";
 import { isMany } from "../../cluster/size.ts";
 import { captionOf } from "../../views/stage/caption/caption.ts";
 import { failingRate, failingRequests } from "../../views/stage/caption/customers.ts";

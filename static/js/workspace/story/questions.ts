@@ -1,7 +1,7 @@
 // The questions that learners ask after a fault, with answers that are too long for the caption.
 
 import type { FaultRow, Tables } from "../../core/rows.ts";
-import { quorumOf } from "../../cluster/quorum.ts";
+import { quorumOf } from "../../core/quorum.ts";
 import { between, span, t } from "../../words.js";
 
 type Question = [question: string, answer: string];

@@ -1,6 +1,6 @@
 // The caption while requests fail: the engine's worst harm, its cause, and what comes next.
 
-import { quorumOf } from "../../../cluster/quorum.ts";
+import { quorumOf } from "../../../core/quorum.ts";
 import type { HarmRow } from "../../../core/fact-rows.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { RATE_MIN } from "../../../words.js";

@@ -1,7 +1,7 @@
 // What the caption says about the control plane.
 
 import { namesOf } from "../../../cluster/inventory.ts";
-import { connectedVoters, quorumOf } from "../../../cluster/quorum.ts";
+import { connectedVoters, quorumOf } from "../../../core/quorum.ts";
 import type { ElectionBeat } from "../../../core/beats.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { type Claim, claim, type Report } from "./claims.ts";

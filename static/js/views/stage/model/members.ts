@@ -6,7 +6,7 @@ import { roleWord } from "../../../cluster/wording.ts";
 import type { ElectionBeat } from "../../../core/beats.ts";
 import { timersOf } from "../../../core/elections.ts";
 import type { Tables } from "../../../core/rows.ts";
-import { quorumOf } from "../../../cluster/quorum.ts";
+import { quorumOf } from "../../../core/quorum.ts";
 import { t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { type Member, present, type Span } from "./scene.ts";

@@ -4,7 +4,7 @@ import { namesOf } from "../../../cluster/inventory.ts";
 import { isElection } from "../../../core/beats.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { cutBetween } from "../../../state/links.js";
-import { connectedVoters, quorumOf } from "../../../cluster/quorum.ts";
+import { connectedVoters, quorumOf } from "../../../core/quorum.ts";
 import { many, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { isRunning, memberOf, spareMember } from "./members.ts";

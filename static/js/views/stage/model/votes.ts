@@ -3,7 +3,7 @@
 import { namesOf } from "../../../cluster/inventory.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { cutBetween } from "../../../state/links.js";
-import { connectedVoters, quorumOf } from "../../../cluster/quorum.ts";
+import { connectedVoters, quorumOf } from "../../../core/quorum.ts";
 
 const SITES = ["a", "b", "c"];
 

@@ -3,7 +3,7 @@
 import { namesOf, SPARE } from "../../../cluster/inventory.ts";
 import { nodeStatus, STATUS_OF_LETTER, statusWord } from "../../../cluster/status.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
-import { quorumOf } from "../../../cluster/quorum.ts";
+import { quorumOf } from "../../../core/quorum.ts";
 import { isMany } from "../../../cluster/size.ts";
 import { many, number, stopwatch, t } from "../../../words.js";
 import { has, type View } from "../view.ts";

@@ -3,7 +3,7 @@
 import { appColor } from "../../../cluster/color.ts";
 import { scalableWorkloads } from "../../../cluster/inventory.ts";
 import type { AutoscalerRow, PodRow, WorkloadRow } from "../../../core/rows.ts";
-import { connectedVoters, quorumOf } from "../../../cluster/quorum.ts";
+import { connectedVoters, quorumOf } from "../../../core/quorum.ts";
 import { many, number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { leaseHolder } from "./members.ts";

@@ -1,5 +1,5 @@
-import type { QuorumRow } from "../core/fact-rows.ts";
-import type { Tables } from "../core/rows.ts";
+import type { QuorumRow } from "./fact-rows.ts";
+import type { Tables } from "./rows.ts";
 
 const NO_CONTROL_PLANE: QuorumRow = { all: 0, up: 0, connected: 0, quorum: 1, has: false, spare: 0, reaches: {} };
 
