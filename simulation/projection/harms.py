@@ -190,7 +190,7 @@ class Diagnosis:
     def _blame_add_on(self, key: str, pods: list[Pod]) -> Cause:
         broken = [pod for pod in pods if state_of(self._world, pod) != "ok"]
         nodes = tuple(pod.spec.node_name for pod in pods if self._is_down(pod))
-        return Cause(key, "", tuple(broken or pods), nodes)
+        return Cause(key, "", tuple(broken or pods), nodes, len(pods) == 1)
 
     def _is_down(self, pod: Pod) -> bool:
         """Return whether a pod can't respond because of its node. It survives a stopped kubelet."""

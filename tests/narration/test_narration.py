@@ -19,6 +19,7 @@ SCRIPTS = [
     "default: cut worker-1 worker-3; watch 5",
     "default: cut cp-1 cp-3; watch 12; cut worker-3; watch 5",
     "default: cut worker-3; watch 45; delete-one pay; watch 5",
+    "default: kill-process worker-1 kubelet; watch 45; start-process worker-1 kubelet; watch 2; power-off worker-4; watch 5",
 ]
 
 

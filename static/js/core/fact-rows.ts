@@ -51,7 +51,7 @@ export interface HarmRow {
   failed: Record<string, number>;
   nodes: string[];
   pods: string[];
-  /** Whether the Service's only pod was on the lost node. */
+  /** Whether it's about a Service's only pod, or about just one ingress controller. */
   only: boolean;
 }
 

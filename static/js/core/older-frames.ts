@@ -93,7 +93,7 @@ function harmsOf({ route = {}, service = {}, pod = {}, lost = {} }: State): Pick
       const pods = (isAtIngress ? controllers : own).filter((each) => lost[pod[each].node]?.recovered === false);
       const cause = !pods.length ? error : !isAtIngress ? "node" : error === "unreachable" ? "no-ingress" : "ingress";
       const id = pods.length ? cause : `${cause} ${key}`;
-      const only = !harm[id] && own.length === 1;
+      const only = isAtIngress ? pods.length === 1 : !harm[id] && own.length === 1;
       const row = (harm[id] ??= { cause, service: key, failed: {}, nodes: [], pods, only });
       row.failed[name] = (row.failed[name] ?? 0) + rate;
       Object.assign(row, { only, nodes: [...new Set([...row.nodes, ...pods.map((each) => pod[each].node)])] });

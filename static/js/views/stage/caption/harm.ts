@@ -39,9 +39,7 @@ function aboutCluster(store: Tables, harm: HarmRow): Story | undefined {
     case "ingress": {
       const n = percent(rateOf(harm), perSecond(Object.values(store.table("route")).map(({ rps }) => rps)));
       const happened =
-        nodes.length === 1
-          ? [claim("to-lost-ingress", { name, n })]
-          : [claim("ingress-silent"), failingRequests(store)];
+        name && only ? [claim("to-lost-ingress", { name, n })] : [claim("ingress-silent"), failingRequests(store)];
       return { happened: [...loss, ...happened], next: [claim("health-check")] };
     }
     case "no-ingress":
