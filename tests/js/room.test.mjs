@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { whatIsFull } from "../../static/js/state/scheduling.js";
+import { whatIsFull } from "../../static/js/cluster/scheduling.js";
 
 const GIB = 2 ** 30;
 

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { waitingPods } from "../../cluster/fleet.ts";
-import { whatIsFull, whyNotScheduled } from "../../state/scheduling.js";
+import { whatIsFull, whyNotScheduled } from "../../cluster/scheduling.js";
 import { listed, many, t } from "../../words.js";
 import { useInspector } from "./context.ts";
 import { Panel } from "./panel.tsx";

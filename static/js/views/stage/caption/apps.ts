@@ -5,7 +5,7 @@ import { namesOf, queuedPods, scalableWorkloads } from "../../../cluster/invento
 import { isMany } from "../../../cluster/size.ts";
 import { type Beat, isElection } from "../../../core/beats.ts";
 import type { PodRow, Rows, Tables, WorkloadRow } from "../../../core/rows.ts";
-import { whyNotScheduled } from "../../../state/scheduling.js";
+import { whyNotScheduled } from "../../../cluster/scheduling.js";
 import { amount } from "../model/amounts.ts";
 import { findShortage, imageTag, podKey } from "../model/pods.ts";
 import { present } from "../model/scene.ts";

@@ -7,7 +7,7 @@ import { selectedPods } from "../../../cluster/selected-pods.ts";
 import { describePod, nameSuffix, type PodStatus } from "../../../cluster/status.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
 import { namesOf } from "../../../state/names.js";
-import { whyNotScheduled } from "../../../state/scheduling.js";
+import { whyNotScheduled } from "../../../cluster/scheduling.js";
 import { many, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { amount } from "./amounts.ts";

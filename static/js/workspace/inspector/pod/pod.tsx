@@ -8,7 +8,7 @@ import { statusWord } from "../../../cluster/status.ts";
 import { explained } from "../../../cluster/terms.tsx";
 import type { PodRow } from "../../../core/rows.ts";
 import { namespaceFlag, splitKey } from "../../../state/commands.js";
-import { whyNotScheduled } from "../../../state/scheduling.js";
+import { whyNotScheduled } from "../../../cluster/scheduling.js";
 import { copyText } from "../../../ui/clipboard.ts";
 import { say } from "../../../ui/notice.ts";
 import { moment, quantity, t } from "../../../words.js";

@@ -3,7 +3,7 @@
 
 import { t } from "../words.js";
 import { quorumOf } from "../core/quorum.ts";
-import { shortage } from "./room.js";
+import { shortage } from "../state/room.js";
 
 /**
  * Return what holds the scheduler up: a word for the picture, and a sentence; null if nothing does.
