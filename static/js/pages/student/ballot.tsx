@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, VNode } from "preact";
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { type Answer, answersOf } from "../../classroom/model/questions.ts";
 import { CueText, QuestionNote, VoteCount } from "../../classroom/parts/text.tsx";
 import type { Room } from "../../classroom/room.ts";
@@ -20,7 +20,7 @@ export function Ballot({ room, question }: { room: Room; question: Question }): 
   const choice = sent.value || room.you?.choice;
   const answers = answersOf(question);
   const correct = answers.find(({ result }) => result === "correct");
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.addEventListener("keydown", chooseByLetter);
     return () => document.removeEventListener("keydown", chooseByLetter);
   }, []);
