@@ -56,12 +56,10 @@ def expect_none(learner: Visitor, finder: str) -> None:
     learner.wait_for_value(lambda: learner.page.evaluate(finder), [])
 
 
-def check_everything_fits_at_each_size(
-    learner: Visitor, finders: tuple[str, ...] = (OUT_OF_FRAME, CUT_OFF)
-) -> None:
+def check_everything_fits_at_each_size(learner: Visitor) -> None:
     for width, height in SIZES:
         learner.resize(width, height)
-        for finder in finders:
+        for finder in (OUT_OF_FRAME, CUT_OFF):
             expect_none(learner, finder)
         assert learner.page.evaluate("document.documentElement.scrollWidth") <= width
 
@@ -178,7 +176,7 @@ def check_a_crowded_cluster_fits_on_every_screen(lab: RecordedLab) -> None:
     expect_none(learner, OUT_OF_FRAME)
     lab.show("power-off worker-4", "wait 1m")
     expect(learner.not_ready_mark("worker-4")).to_be_visible()
-    check_everything_fits_at_each_size(learner, (OUT_OF_FRAME,))
+    check_everything_fits_at_each_size(learner)
 
     learner.resize(1920, 1080)
     learner.open_projector()
