@@ -59,7 +59,7 @@ def movable_pods(store: Store, node: str) -> list[Pod]:
 
 
 def phase_of(store: Store, name: str) -> str:
-    """Return how far Kubernetes has come with a lost node."""
+    """Return the phase of Kubernetes' reaction to a lost node."""
     node = store.get(Node, name)
     ready = get_condition(node, "Ready") if node is not None else None
     if ready is not None and ready.status == "True":

@@ -24,7 +24,7 @@ from simulation.kube.rules.cron import DESCRIPTORS, FIELDS
 CONTROLLER_UID_LABEL = "batch.kubernetes.io/controller-uid"
 JOB_NAME_LABEL = "batch.kubernetes.io/job-name"
 UNASSIGNED_UID = "00000000-0000-4000-8000-000000000000"
-"""Stands in for the UID of a new Job, which a lab only assigns after validation."""
+"""A placeholder for the UID of a new Job, which a lab only assigns after validation."""
 
 
 MODES = ("NonIndexed", "Indexed")

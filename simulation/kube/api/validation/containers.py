@@ -62,7 +62,7 @@ def validate_containers(path: str, spec: Json, volumes: dict[str, Json]) -> Erro
             found += _no_life(where, each) if is_short else life(where, each)
             found += waivable(validate_container_policies(where, each, spec))
             if field == "initContainers":
-                # The API server checks each one as a list of its own.
+                # The API server checks each one as a separate list.
                 found += waivable(_host_ports([(f"{path}.{field}[0]", each)]))
         if field == "containers":
             found += _host_ports(items(path, spec, field))
