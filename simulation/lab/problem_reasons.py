@@ -199,7 +199,7 @@ PROBLEMS: dict[str, str] = {
     "problem-evicted-disk": "The pod was evicted because `{node}` ran low on disk space.",
     "problem-evicted-limit": "The pod was evicted for using too much storage: `{message}`",
     "problem-pod-failed": "The pod failed on `{node}`: `{message}`",
-    "problem-stuck-terminating": "`{pod}` can’t finish terminating, because its node `{node}` is NotReady. A StatefulSet only replaces a pod once it’s gone. Bring the node back, or force-delete the pod.",
+    "problem-stuck-terminating": "`{pod}` can’t finish terminating, because its node `{node}` is NotReady. A StatefulSet only replaces a pod once it’s gone. Bring the node back, or force-delete the pod if another node can use its volumes.",
     "problem-rollout-stuck": "The rollout made no progress for {seconds} s, and its new pods still aren’t available. Fix them or roll back.",
     "problem-no-controller-manager": "The Deployment has changed, but no `kube-controller-manager` is active to carry out the change.",
     "problem-job-deadline": "The Job was stopped because it ran longer than its `activeDeadlineSeconds` of {seconds} s.",

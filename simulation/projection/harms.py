@@ -27,6 +27,7 @@ from simulation.machines.links import INTERNET
 from simulation.projection.deltas import Rows, Tables
 from simulation.projection.limits import HARM_PODS_MAX
 from simulation.projection.pod_state import is_running, state_of
+from simulation.projection.rows import owner_of
 
 CAUSE_OF_STATE = {"start": "unready", "unready": "unready", "bad": "failing", "pend": "pending"}
 """Why a Service has no endpoint. The pod that's closest to serving comes first."""
@@ -42,6 +43,7 @@ class Cause(NamedTuple):
     pods: tuple[Pod, ...] = ()
     nodes: tuple[str, ...] = ()
     is_only_pod: bool = False
+    is_overload: bool = False
 
 
 class HarmTables:
@@ -63,7 +65,10 @@ class HarmTables:
                 for number, each in enumerate(found)
             }
             self._inputs = inputs
-            self._tables = {"obstacle": rows, "harm": _harm_rows(Diagnosis(world, lost), blocked)}
+            self._tables = {
+                "obstacle": rows,
+                "harm": _harm_rows(world, Diagnosis(world, lost), blocked),
+            }
         return self._tables
 
 
@@ -74,7 +79,9 @@ def _obstacles_of(route: Route) -> tuple[Obstacle, ...]:
     return route.obstacles or tuple(Obstacle(place, *each, route.service) for each in failed)
 
 
-def _harm_rows(diagnosis: "Diagnosis", blocked: dict[str, tuple[Obstacle, ...]]) -> Rows:
+def _harm_rows(
+    world: World, diagnosis: "Diagnosis", blocked: dict[str, tuple[Obstacle, ...]]
+) -> Rows:
     rows: Rows = {}
     for route, found in sorted(blocked.items()):
         for obstacle in found:
@@ -91,12 +98,16 @@ def _harm_rows(diagnosis: "Diagnosis", blocked: dict[str, tuple[Obstacle, ...]])
                     "failed": {},
                     "nodes": [],
                     "pods": [],
+                    "apps": [],
                     "only": True,
+                    "overloaded": True,
                 },
             )
             row["failed"][route] = row["failed"].get(route, 0) + obstacle.rate
             row["nodes"] = sorted({*row["nodes"], *cause.nodes})
             row["pods"] = sorted({*row["pods"], *map(key_of, cause.pods)})[:HARM_PODS_MAX]
+            row["apps"] = sorted({*row["apps"], *(owner_of(world, pod) for pod in cause.pods)})
+            row["overloaded"] &= cause.is_overload
             row["only"] &= cause.is_only_pod and cause.service == row["service"]
     return rows
 
@@ -121,9 +132,10 @@ class Diagnosis:
         self, service: str, error: str, pods: list[Pod], callers: tuple[str, ...]
     ) -> Cause:
         if error in (APP_ERROR, APP_HANGS):
-            return self._follow_calls(service, error, pods or self._pods_behind(service), callers)
-        if error in ("no-endpoints", OVERLOADED):
-            return self._explain_shortage(service, error)
+            pods = pods or self._pods_behind(service)
+            return self._follow_calls(service, pods, callers) or Cause(error, service, tuple(pods))
+        if error in ("no-endpoints", "no-name", OVERLOADED):
+            return self._explain_shortage(service, error, callers)
         if error not in ("connect-timeout", "gave-up", "refused"):
             return Cause(error, service, tuple(pods))
         pods = pods or [pod for pod in self._pods_behind(service) if is_ready(pod)]
@@ -131,21 +143,28 @@ class Diagnosis:
             return self._blame_nodes(service, lost)
         if all(pod.metadata.deletion_timestamp is not None for pod in pods):
             if not pods and callers:
-                return self._explain_shortage(service, "no-endpoints")
+                return self._explain_shortage(service, "no-endpoints", callers)
             return Cause("stopping", service, tuple(pods))
         if error != "refused" and not self._world.links.are_sound():
             return Cause("cable", service, tuple(pods))
         is_closed = error == "refused" and not any(is_serving(self._world, pod) for pod in pods)
         return Cause("not-listening" if is_closed else error, service, tuple(pods))
 
-    def _explain_shortage(self, service: str, error: str) -> Cause:
+    def _explain_shortage(self, service: str, error: str, callers: tuple[str, ...]) -> Cause:
         """Explain why a Service has no endpoints, or too few."""
+        if error != OVERLOADED:
+            # A readiness probe may check a dependency, and then more pods wouldn't help.
+            unready = [
+                e for e in self._pods_behind(service) if state_of(self._world, e) == "unready"
+            ]
+            if dependency := self._follow_calls(service, unready, callers):
+                return dependency
         on_lost_nodes = (
             self._select(service, self._world.store.by(PODS_BY_NODE, each)) for each in self._lost
         )
         missing = (next(filter(self._is_missing, each), None) for each in on_lost_nodes)
         if lost := [pod for pod in missing if pod is not None]:
-            return self._blame_nodes(service, lost)
+            return self._blame_nodes(service, lost)._replace(is_overload=error == OVERLOADED)
         if error == OVERLOADED:
             return Cause(error, service)
         if self._world.store.get(Service, service) is None:
@@ -161,23 +180,24 @@ class Diagnosis:
         return Cause("unready" if "ghost" in states else "no-pods", service)
 
     def _follow_calls(
-        self, service: str, error: str, pods: list[Pod], callers: tuple[str, ...]
-    ) -> Cause:
-        """Blame the dependency whose calls fail most, or else the app itself."""
+        self, service: str, pods: list[Pod], callers: tuple[str, ...]
+    ) -> Cause | None:
+        """Blame the dependency whose calls from some pods fail most, if any do."""
         keys = set(map(key_of, pods))
         failures = [
             (rate, link.service, cause)
             for caller in self._world.traffic.state.callers.values()
             if caller.pod in keys
             for link in caller.links
-            for cause, rate in link.rates.failed.items()
+            for cause, rate in ({link.cause: 0} | link.rates.failed).items()
+            if cause
         ]
         _, dependency, cause = max(failures, default=(0, "", ""))
         if cause == DNS_TIMEOUT:
             return self._blame_add_on("dns", self._pods_behind(DNS_SERVICE))
         if dependency and dependency not in callers:
             return self._explain_service(dependency, cause, [], (*callers, service))
-        return Cause(error, service, tuple(pods))
+        return Cause("unknown-host", service, tuple(pods)) if cause == "no-name" else None
 
     def _blame_nodes(self, service: str, pods: list[Pod]) -> Cause:
         nodes = tuple(pod.spec.node_name for pod in pods)

@@ -260,6 +260,7 @@ def workload_rows(world: World) -> Rows:
             "updated": status.updated_replicas,
             "ready": status.ready_replicas,
             "available": status.available_replicas,
+            "paused": deployment.spec.paused,
             "stuck": _is_stuck(deployment),
             "revision": max((revision_of(each) for _, each in sets), default=0),
             "containers": [each.name for each in deployment.spec.template.spec.containers],

@@ -16,6 +16,7 @@ const unplaced = ({ pods }) => pods.filter(({ node, deleted }) => !node && !dele
 const isUnharmed = ({ routes }) => total(routes, "failed") + total(routes, "slow") < RATE_MIN;
 const isOff = (truth, name) => truth.machines[name].power === "off";
 const countNotReady = (truth, names) => names.filter((name) => truth.notReady.includes(name)).length;
+const hasNoFailedPod = ({ pods }) => pods.every(({ phase, deleted }) => phase !== "Failed" || deleted);
 const cannotSave = ({ writes }) => !writes;
 
 function wasEvicted({ pods }, name) {
@@ -51,7 +52,16 @@ export const CLAIMS = {
   cut: ({ machines }, { name }) => machines[name].power === "on" && !machines[name].isHeard,
   stopped: ({ machines }, { name, process }) => machines[name].stopped.includes(process),
   "zone-off": (truth, { names }) => names.every((name) => isOff(truth, name)),
-  "workers-failed": ({ machines }, { names }) => names.every((name) => !machines[name].isHeard),
+  "workers-failed": ({ machines }, { names }) =>
+    names.every((name) => !machines[name].isHeard) &&
+    Object.entries(machines).every(([name, { power, stopped }]) => name.startsWith("cp-") || names.includes(name) || !(power === "off" || stopped.includes("kubelet"))),
+  "survivors-overloaded": ({ routes, dependencies }) => dependencies.length > 0 || routes.some(({ errors }) => errors.includes("overloaded")),
+  "not-replaced": ({ pods }, { name, node }) => pods.some((pod) => pod.key.endsWith(`/${name}`) && pod.node === node && pod.deleted),
+  starting: ({ pods, cannotCall, machines }) =>
+    pods.some(({ key, node, ready, deleted }) => machines[node]?.power === "on" && !ready && !deleted && !cannotCall.includes(key)),
+  "new-version": ({ paused }, { name }) => !paused.includes(name),
+  "rollout-paused": ({ paused }, { name }) => paused.includes(name),
+  healthy: hasNoFailedPod,
   "not-ready": (truth, { name }) => truth.notReady.includes(name),
   evicted: (truth, { name }) => wasEvicted(truth, name),
   unnoticed: (truth, { names }) => countNotReady(truth, names) === 0,
@@ -75,7 +85,7 @@ export const CLAIMS = {
   "works-with": ({ writes, voters }, { n }) => writes && voters === n,
   "pull-fails": (truth, { name, image }) => podsNamed(truth, name).some((pod) => pod.image === image && !truth.running[pod.key]),
   "rolled-out": (truth, { name, version }) => podsNamed(truth, name).every(({ image }) => (image.split(":")[1] ?? "latest") === version),
-  "no-apps": ({ pods, running }) => !pods.some(({ key, deleted }) => key.startsWith("default/") && running[key] && !deleted),
+  "no-apps": ({ pods, running }) => hasNoFailedPod({ pods }) && !pods.some(({ key, deleted }) => key.startsWith("default/") && running[key] && !deleted),
   "workers-run": (truth, { n, names }) =>
     new Set(names.flatMap((name) => podsNamed(truth, name)).map(({ key }) => truth.running[key])).size === n,
 };

@@ -4,7 +4,7 @@ import { CLAIMS, RATE_MIN, controllersOf, isDown, podsOf, responds, total } from
 
 const FORECAST_SLACK_MS = 3_000;
 const NAMES_A_NODE = ["only-pod", "off", "booting", "cut", "stopped", "not-ready", "evicted", "workers-failed", "zone-off"];
-const NAMES_AN_APP = ["no-pods", "unready", "unlisted", "stopping", "not-listening", "overloaded", "app-pending", "pull-fails", "keeps-failing"];
+const NAMES_AN_APP = ["no-pods", "unready", "unlisted", "stopping", "not-listening", "overloaded", "app-pending", "unknown-host", "pull-fails", "keeps-failing"];
 const NAMES_A_CAUSE = [...NAMES_A_NODE, ...NAMES_AN_APP, "ingress-silent", "no-ingress", "dns", "no-service", "problem", "cable"];
 
 const isFailing = ({ routes }) => total(routes, "failed") >= RATE_MIN;
@@ -43,6 +43,8 @@ export const LAWS = {
   "a failure's cause is named": {
     *check({ scene, truth }) {
       const namesDependency = claimsOf(scene, "error").some(({ params }) => truth.dependencies.includes(params.name));
+      const isOverload = truth.routes.every(({ errors }) => errors.every((error) => error === "overloaded"));
+      if (isFailing(truth) && isOverload) yield ["overload", claimsOf(scene, "overloaded", "survivors-overloaded").length > 0];
       if (isFailing(truth)) yield ["caption", namesDependency || claimsOf(scene, ...NAMES_A_CAUSE).length > 0];
     },
     plant: ({ redraw }) => ({ scene: redraw({ harm: {} }) }),
@@ -53,7 +55,7 @@ export const LAWS = {
       if (!isFailing(truth)) return;
       const named = claimsOf(scene, "requests-fail")[0]?.params.names ?? [];
       const routes = truth.routes.filter(({ failed, service }) => failed && (!named.length || named.includes(service)));
-      const callsFail = routes.some(({ errors }) => errors.some((error) => error.startsWith("app-")));
+      const callsFail = truth.cannotCall.length > 0 || routes.some(({ errors }) => errors.some((error) => error.startsWith("app-")));
       const services = [...routes.map(({ service }) => service), ...(callsFail ? [...truth.dependencies, "kube-dns"] : [])];
       const isIngress = claimsOf(scene, "to-lost-ingress", "ingress-silent", "no-ingress").length > 0;
       const pods = isIngress ? controllersOf(truth) : services.flatMap((service) => podsOf(truth, service));
@@ -61,7 +63,7 @@ export const LAWS = {
       if (NAMES_AN_APP.includes(key)) yield [key, services.includes(params.name)];
       if (key === "problem" && params.service) yield [key, services.includes(params.service.split("/")[1])];
       const hasVictim = (node) => pods.some((pod) => pod.node === node && (!pod.ready || !responds(truth, pod)));
-      if (NAMES_A_NODE.includes(key)) yield [key, (params.names ?? [params.name])[key === "zone-off" ? "some" : "every"](hasVictim)];
+      if (NAMES_A_NODE.includes(key)) yield [key, (params.names ?? [params.name])[key === "zone-off" || params.names?.length > 2 ? "some" : "every"](hasVictim)];
     },
     plant: corrupt("harm", (_, { lost }) => lost && { cause: "node", only: false, nodes: Object.keys(lost) }),
   },

@@ -20,6 +20,13 @@ SCRIPTS = [
     "default: cut cp-1 cp-3; watch 12; cut worker-3; watch 5",
     "default: cut worker-3; watch 45; delete-one pay; watch 5",
     "default: kill-process worker-1 kubelet; watch 45; start-process worker-1 kubelet; watch 2; power-off worker-4; watch 5",
+    "shop-v2: power-off worker-1; watch 45; kubectl delete pod db-0 --force; watch 10",
+    "shop-v2: kubectl delete service db; watch 30",
+    "default: kubectl rollout pause deploy/web; watch 2; kubectl set image deploy/web web=shop.local/web:1.5; watch 5",
+    "empty: kubectl create job once --image=busybox -- false; watch 15",
+    "default: kubectl create quota few --hard=pods=8; watch 2; cut worker-3; watch 35",
+    "default: kubectl scale deploy/web --replicas=2; watch 5; power-off worker-1; watch 15",
+    "default: kill-process worker-1 kubelet; watch 2; kill-process worker-2 kubelet; watch 2; kill-process worker-3 kubelet; watch 2; kill-process worker-4 kubelet; watch 20",
 ]
 
 

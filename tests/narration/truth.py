@@ -5,6 +5,7 @@ from itertools import combinations
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
+from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules.pods import get_condition, is_ready
 from simulation.lab import commands
 from simulation.scenarios.runner import Snapshot
@@ -51,6 +52,7 @@ def reality(lab):
         "dependencies": sorted(
             {link.service.rpartition("/")[2] for e in traffic.callers.values() for link in e.links}
         ),
+        "cannotCall": sorted({each.pod for each in traffic.callers.values() if each.errors}),
         "writes": world.has_quorum(),
         "voters": max(len(world.consensus.reachable_members(each)) for each in members),
         "spare": spare_voters(lab),
@@ -91,6 +93,7 @@ def records(world):
     lines = [] if output.exit_code or output.waits else output.stdout.splitlines()
     return {
         "deployments": {name: columns[:2] for name, *columns in map(str.split, lines)},
+        "paused": [each.metadata.name for each in world.store.list(Deployment) if each.spec.paused],
         "notReady": _not_ready(world),
         "pods": [
             {
@@ -98,6 +101,7 @@ def records(world):
                 "node": pod.spec.node_name,
                 "ready": is_ready(pod),
                 "deleted": pod.metadata.deletion_timestamp is not None,
+                "phase": pod.status.phase,
                 "image": pod.spec.containers[0].image,
                 "services": [
                     each.metadata.name

@@ -66,6 +66,8 @@ def _menu(rng, world):
     yield 1, f"kubectl drain {worker} --ignore-daemonsets --force", f"kubectl uncordon {worker}"
     dns = "kubectl -n kube-system scale deploy/coredns --replicas="
     yield 0.5, f"{dns}0", f"{dns}2"
+    yield 0.5, "kubectl create job once --image=busybox -- false", "kubectl delete job once"
+    yield 0.5, "kubectl create quota few --hard=pods=9", "kubectl delete quota few"
     apps = [each for each in world.store.list(Deployment) if each.metadata.namespace == "default"]
     if not apps:
         yield 6, "kubectl create deployment hello --image=nginx --replicas=3", ""
@@ -77,5 +79,7 @@ def _menu(rng, world):
     broken = f"kubectl set image deploy/{app} {container.name}={image}:broken"
     yield 2, broken, f"kubectl rollout undo deploy/{app}"
     yield 2, f"delete-one {app}", ""
+    yield 0.5, f"kubectl rollout pause deploy/{app}", f"kubectl rollout resume deploy/{app}"
+    yield 0.5, f"kubectl delete service {app}", ""
     selector = f"kubectl set selector service {app} app="
     yield 0.5, f"{selector}typo", f"{selector}{app}"

@@ -25,7 +25,7 @@ LINES = {
     "help-filters": "  Filter output    {commands}",
     "help-pipes": "  Pipe to kubectl  {commands}",
     "help-files": "  Files            {commands}",
-    "help-bash": "  Variables, $(…), && and loops work as they do in bash.",
+    "help-bash": "  Variables, $(…), && and loops work as in bash, except with lab commands.",
     # `help` in a Docker lab
     "help-docker": "  docker           Run and manage containers. Run docker --help to list its commands.",
     "help-docker-once": "                   Run one command on another server: docker -c server-b ps",

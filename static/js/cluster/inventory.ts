@@ -40,3 +40,8 @@ export const queuedPods = (store: Tables): PodRow[] =>
 
 /** Return whether a queued pod is doing more than passing through. */
 export const isStuck = (pod: PodRow, now: number): boolean => pod.unfit || now - pod.created > SCHEDULING_MS;
+
+/** Count a workload's pods that are listed as ready, although their machine is off. */
+export const stalePods = (store: Tables, key: string): number =>
+  store.table("census").stale?.[key] ??
+  Object.values(store.table("pod")).filter((pod) => pod.workload === key && pod.ready && pod.state === "ghost").length;

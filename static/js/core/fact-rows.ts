@@ -42,7 +42,8 @@ export interface ObstacleRow {
 export interface HarmRow {
   /**
    * A lost "node", a dead "ingress" controller, "no-ingress", a faulty "cable" or "dns". A Service that has "no-pods", or whose pods are
-   * "unready", "failing", "pending", "unlisted", "stopping" or "not-listening". Otherwise, the requests' own error.
+   * "unready", "failing", "pending", "unlisted", "stopping" or "not-listening", or call an "unknown-host".
+   * Otherwise, the requests' own error.
    */
   cause: string;
   /** The Service at fault, which may be a dependency of the one that customers call. */
@@ -53,6 +54,10 @@ export interface HarmRow {
   pods: string[];
   /** Whether it's about a Service's only pod, or about just one ingress controller. */
   only: boolean;
+  /** The workloads of the pods at fault. */
+  apps?: string[];
+  /** Whether the requests only fail because the pods that outlived a node are overloaded. */
+  overloaded?: boolean;
 }
 
 /** See simulation/kube/faults/outage_log.py. */

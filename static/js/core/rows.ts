@@ -104,6 +104,7 @@ export interface WorkloadRow {
   updated: number;
   ready: number;
   available?: number;
+  paused?: boolean;
   stuck?: boolean;
   revision?: number;
   schedule?: string;
@@ -304,6 +305,7 @@ export interface Rows extends SubjectRows, FactRows {
   route: {
     host: string;
     service: string;
+    canary?: string;
     failed: Record<string, number>;
     pods: [key: string, rate: number][];
     keeps: boolean;

@@ -25,9 +25,13 @@ export function ProblemMenu({ session, explains }: { session: LabSession; explai
     .filter(([, { object }]) => !hasCaption || object.kind !== "Node")
     .sort(([a, one], [b, other]) => one.level.localeCompare(other.level) || a.localeCompare(b));
   const outage = hasCaption ? "" : outageLabel(store, problems.length);
-  // During a node's outage, the caption tells the whole story.
+  // During a node's outage, the caption tells the whole story, unless something else is wrong too.
   const isRecovering = Object.values(store.table("lost")).some(({ recovered }) => !recovered);
-  if ((!problems.length && !outage) || (hasCaption && isRecovering)) return null;
+  if (
+    (!problems.length && !outage) ||
+    (hasCaption && isRecovering && Object.values(store.table("harm")).every(({ nodes }) => nodes.length))
+  )
+    return null;
   return (
     <details id="problem-list" class={styles.problems} data-menu>
       <summary data-level={outage ? "bad" : hasCaption ? "" : problems[0][1].level}>

@@ -7,7 +7,7 @@ import { type Beat, isElection } from "../../../core/beats.ts";
 import type { PodRow, Rows, Tables, WorkloadRow } from "../../../core/rows.ts";
 import { whyNotScheduled } from "../../../cluster/scheduling.js";
 import { amount } from "../model/amounts.ts";
-import { findShortage, imageTag, podKey } from "../model/pods.ts";
+import { findShortage, imageTag, isStarting, podKey, problemOfApp } from "../model/pods.ts";
 import { present } from "../model/scene.ts";
 import { type Claim, claim, type Report } from "./claims.ts";
 
@@ -18,12 +18,26 @@ const appPods = (store: Tables): PodRow[] =>
   Object.values(store.table("pod")).filter((pod) => !pod.system && pod.deleting === null);
 const workloads = (store: Tables): WorkloadRow[] => Object.values(store.table("workload")).filter((row) => !row.system);
 
-export function newPods(store: Tables & { beat?: Beat | null }): Claim[] {
-  const isQueued = queuedPods(store).some(({ unfit }) => !unfit);
+/** Say what the new pods of some workloads are doing, if they're making progress. */
+export function newPods(store: Tables & { beat?: Beat | null }, apps: string[]): Claim[] {
+  const pods = appPods(store).filter(({ workload }) => apps.includes(workload));
+  const isQueued = pods.some(({ node, unfit }) => !node && !unfit);
   if (isQueued && whyNotScheduled(store)) return [claim("no-scheduler")];
   if (isQueued || (store.beat && !isElection(store.beat))) return [claim("scheduling")];
-  const isStarting = store.table("census").pods?.s || appPods(store).some(({ state }) => /start|unready/.test(state));
-  return isStarting ? [claim("starting")] : [];
+  return store.table("census").pods?.s || pods.some((pod) => isStarting(store, pod)) ? [claim("starting")] : [];
+}
+
+/** Say why some workloads are still short of pods: what blocks them, or else how far their new pods are. */
+export function replacements(store: Tables, apps: string[]): Claim[] {
+  const unfit = queuedPods(store).filter((pod) => pod.unfit && apps.includes(pod.workload));
+  if (findShortage(store, unfit)) return [claim("do-not-fit", { n: store.table("census").pods?.u ?? unfit.length })];
+  const [problem] = apps.flatMap((app) => problemOfApp(store, app) ?? []);
+  const held = Object.values(store.table("pod")).find(
+    ({ workload, owner, node, deleting }) =>
+      apps.includes(workload) && owner.startsWith("StatefulSet/") && deleting !== null && store.table("lost")[node],
+  );
+  if (held) return [claim("not-replaced", { name: held.name, node: held.node })];
+  return problem ? problemReport(problem).happened : newPods(store, apps);
 }
 
 /** Report what's wrong with an app, although no customer notices. */
@@ -40,9 +54,9 @@ export function trouble(store: Tables): Report | undefined {
   );
 }
 
-export const problemReport = ({ reason, service, object }: Rows["problem"]): Report => ({
+export const problemReport = ({ reason, service, object, app }: Rows["problem"]): Report => ({
   level: "warn",
-  happened: [claim("problem", { reason, service })],
+  happened: [claim("problem", { reason, service, name: (app || object.key).split("/").at(-1)! })],
   subject: object,
 });
 
@@ -90,10 +104,11 @@ export function change(store: Tables): Report | undefined {
   if (rolling) return rollout(store, rolling);
   const short = workloads(store).find(({ ready, wanted }) => ready < wanted);
   const happened = short && [claim("pods-ready", { name: short.name, n: short.ready, all: short.wanted })];
-  return happened && { level: "", happened, next: newPods(store) };
+  return happened && { level: "", happened, next: newPods(store, [`${short.ns}/${short.kind}/${short.name}`]) };
 }
 
-function rollout(store: Tables, { ns, kind, name, images, stuck, replicas, updated }: WorkloadRow): Report {
+function rollout(store: Tables, { ns, kind, name, images, stuck, paused, replicas, updated }: WorkloadRow): Report {
+  if (paused) return { level: "", happened: [claim("rollout-paused", { name })] };
   if (stuck)
     return { level: "warn", happened: [claim("rollout-stuck", { name })], subject: { kind, key: `${ns}/${name}` } };
   const old = appPods(store).find((pod) => pod.workload === `${ns}/${kind}/${name}` && !images.includes(pod.image));
@@ -125,6 +140,19 @@ export function finishedRollout(store: Tables, now: number): Report | undefined 
 }
 
 export function calm(store: Tables, mayAct: boolean): Report {
+  // No workload counts a Job's pods or bare ones.
+  const unhealthy = appPods(store).find(
+    ({ state, workload }) => state !== "ok" && state !== "done" && !store.table("workload")[workload],
+  );
+  if (unhealthy) {
+    const { name, status, state } = unhealthy;
+    const happened = status === "Running" ? claim("unready", { name }) : claim("pod-status", { name, status });
+    return {
+      level: state === "bad" ? "warn" : "",
+      happened: [happened],
+      subject: { kind: "Pod", key: podKey(unhealthy) },
+    };
+  }
   const rows = scalableWorkloads(store).filter(([, { ready }]) => ready);
   const pods = appPods(store).filter(({ ready }) => ready);
   const tiles = Object.values(store.table("tile")).filter((tile) => tile.pods.includes("r"));

@@ -13,12 +13,14 @@ type Params = Record<string, string | number>;
 
 const SENTENCES = {
   // Customers
-  "requests-fail": ({ n, names }: Count & Names) =>
+  "requests-fail": ({ n, names, needs }: Count & Names & { needs: string }) =>
     !names.length
       ? t("{n}% of requests fail.", { n })
-      : n < 100
-        ? t("{n}% of requests to {names} fail.", { n, names: listed(names) })
-        : t("Every request to {names} fails.", { names: listed(names) }),
+      : needs
+        ? t("Without {needs}, {n}% of requests to {names} fail.", { n, needs, names: listed(names) })
+        : n < 100
+          ? t("{n}% of requests to {names} fail.", { n, names: listed(names) })
+          : t("Every request to {names} fails.", { names: listed(names) }),
   "requests-slow": ({ names }: Names) => t("Some requests to {names} are slow.", { names: listed(names) }),
   unaffected: () => t("Customers aren’t affected right now."),
   "all-served": () => t("Every customer is served."),
@@ -43,7 +45,13 @@ const SENTENCES = {
     name
       ? t("Requests to {name} fail: {cause}.", { name, cause: causeWord(cause) })
       : t("Requests are failing: {cause}.", { cause: causeWord(cause) }),
-  problem: ({ reason }: { reason: Reason; service: string }) => because(reason).replaceAll("`", ""),
+  "unknown-host": (params: Name) => t("{name} calls a name that DNS doesn’t know.", params),
+  "survivors-overloaded": () => t("The remaining pods are overloaded."),
+  problem({ reason, name }: Name & { reason: Reason; service: string }) {
+    // These sentences are written for a place beside their object, so many don't name it.
+    const text = because(reason).replaceAll("`", "");
+    return text.split(/[\s,.]/).includes(name) ? text : `${name}: ${text}`;
+  },
 
   // Lost workers
   off: (params: Name) => t("{name} lost power.", params),
@@ -58,7 +66,8 @@ const SENTENCES = {
   "not-ready": (params: Name) => t("{name} is NotReady.", params),
   evicted: (params: Name) => t("The pods on {name} were evicted.", params),
   unnoticed: () => t("Kubernetes hasn’t noticed yet."),
-  "partly-noticed": ({ n }: Names & Count) => t("Kubernetes has marked {n} of them NotReady.", { n: number(n) }),
+  "partly-noticed": ({ n }: Names & Count) =>
+    t("Kubernetes has marked {n} of these workers NotReady.", { n: number(n) }),
   "no-controller": () => t("No controller can react right now."),
   waits: ({ names, ms }: Names & { ms: number }) =>
     many(
@@ -73,8 +82,8 @@ const SENTENCES = {
   tolerated: () => t("The pods tolerate that without a time limit, so they aren’t evicted."),
   "do-not-fit": ({ n }: Count) =>
     many("{n} new pod doesn’t fit on any worker.", "{n} new pods don’t fit on any worker.", n),
-  "disk-attached": (params: Name) => t("A new pod can’t start while its disk is attached to {name}.", params),
-  "not-replaced": () => t("Some have no replacement yet."),
+  "not-replaced": (params: Name & { node: string }) =>
+    t("{name} isn’t replaced until {node} confirms that it has stopped.", params),
   recovered: ({ n, ms }: Count & { ms: number }) =>
     n
       ? many(
@@ -139,6 +148,8 @@ const SENTENCES = {
   "old-pods-stay": () => t("The rollout is stuck, so the remaining old pods stay."),
   "kubelet-retries": () => t("The kubelet keeps retrying, with longer and longer pauses."),
   "rollout-stuck": (params: Name) => t("The rollout of {name} is stuck.", params),
+  "rollout-paused": (params: Name) => t("The rollout of {name} is paused.", params),
+  "pod-status": (params: Name & { status: string }) => t("The {name} pod’s status is {status}.", params),
   "new-version": (params: Params) => t("{name} is moving from {old} to {version}.", params),
   "rolling-out": (params: Params) => t("{name} is rolling out a change. Old pods left: {old}.", params),
   "old-pods-wait": () => t("An old pod stops only when enough others are ready."),

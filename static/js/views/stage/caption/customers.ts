@@ -17,14 +17,14 @@ export const failingRate = (store: Tables): number =>
   perSecond(Object.values(store.table("route")).flatMap(({ failed }) => Object.values(failed)));
 
 /** Say how many requests fail: those to some routes' Services, or else all of them. */
-export function failingRequests(store: Tables, hurt: string[] = []): Claim {
+export function failingRequests(store: Tables, hurt: string[] = [], needs = ""): Claim {
   const all = store.table("route");
   const services = [...new Set(hurt.map((name) => all[name].service))];
   const isNamed = services.length > 0 && services.length <= NAMED_MAX && services.every(Boolean);
   const routes = Object.values(all).filter(({ service }) => !isNamed || services.includes(service));
   const errors = perSecond(routes.flatMap(({ failed }) => Object.values(failed)));
   const n = percent(errors, perSecond(routes.map(({ rps }) => rps)));
-  return claim("requests-fail", { n, names: isNamed ? services.map(nameOf) : [] });
+  return claim("requests-fail", { n, needs, names: isNamed ? services.map(nameOf) : [] });
 }
 
 /** Name the slow Services. With `nodes`, only name those whose requests are retried because of these nodes. */

@@ -1,11 +1,11 @@
 // What the caption says about lost workers, from the fault to the recovery.
 
-import { namesOf, queuedPods } from "../../../cluster/inventory.ts";
+import { namesOf } from "../../../cluster/inventory.ts";
 import { wholeSeconds } from "../../../core/clock.ts";
 import type { LostRow } from "../../../core/fact-rows.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { present } from "../model/scene.ts";
-import { newPods } from "./apps.ts";
+import { replacements } from "./apps.ts";
 import { type Claim, claim, type Report } from "./claims.ts";
 import { reassurance, slowRequests } from "./customers.ts";
 
@@ -23,10 +23,14 @@ function widenToZone(store: Tables, names: string[]): string[] | undefined {
   return zone.length > 1 && isOff && names.every((name) => zone.includes(name)) ? zone : undefined;
 }
 
+/** A count of failed workers includes those that hurt nobody, or it would rise and fall while none recovers. */
+const widenToAll = (store: Tables, names: string[]): string[] =>
+  names.length > 1 ? [...new Set([...lostWorkers(store, ({ fault }) => fault !== "booting"), ...names])] : names;
+
 export function describeLoss(store: Tables, names: string[], tellsFault = false): Claim {
   const [name, zone] = [names[0], widenToZone(store, names)];
   if (zone) return claim("zone-off", { zone: store.table("machine")[name].zone, names: zone });
-  if (names.length > 1) return claim("workers-failed", { names });
+  if (names.length > 1) return claim("workers-failed", { names: widenToAll(store, names) });
   const { fault, phase } = store.table("lost")[name];
   if (!tellsFault && fault !== "booting" && store.table("node")[name]) {
     if (phase === "waiting") return claim("not-ready", { name });
@@ -37,8 +41,8 @@ export function describeLoss(store: Tables, names: string[], tellsFault = false)
 }
 
 /** Say what Kubernetes is doing about some lost workers. It has to be true of all of them. */
-export function reactionTo(store: Tables, workers: string[]): Claim[] {
-  const names = widenToZone(store, workers) ?? workers;
+export function reactionTo(store: Tables, workers: string[], apps?: string[]): Claim[] {
+  const names = widenToZone(store, workers) ?? widenToAll(store, workers);
   const rows = names.map((name) => store.table("lost")[name]);
   const inPhase = (phase: LostRow["phase"]) => rows.filter((row) => row.phase === phase);
   const [unnoticed, waiting, evicted] = [inPhase("unnoticed"), inPhase("waiting"), inPhase("evicted")];
@@ -46,23 +50,17 @@ export function reactionTo(store: Tables, workers: string[]): Claim[] {
   if (rows.some(({ stalled }) => stalled === "no-controller")) return [claim("no-controller")];
   if (unnoticed.length === rows.length) return [claim("unnoticed", { names })];
   if (unnoticed.length) return [claim("partly-noticed", { names, n: rows.length - unnoticed.length })];
-  if (!waiting.length) return replacements(store, names);
+  if (!waiting.length) {
+    const short = Object.entries(store.table("workload")).filter(
+      ([, { ready, wanted, system }]) => ready < wanted && !system,
+    );
+    return replacements(store, apps ?? short.map(([key]) => key));
+  }
   const counting = waiting.find(({ stalled }) => !stalled || stalled === "queued");
   if (counting && evicted.length) return [claim("partly-evicted", { names, n: evicted.length })];
   if (counting) return [claim("waits", { names, ms: counting.toleration ?? 0 })];
   const [{ stalled }] = waiting;
   return stalled === "too-many" || stalled === "tolerated" ? [claim(stalled, { names })] : [];
-}
-
-function replacements(store: Tables, names: string[]): Claim[] {
-  const n = store.table("census").pods?.u ?? queuedPods(store).filter((pod) => pod.unfit && !pod.system).length;
-  const disk = Object.values(store.table("disk")).find(({ node }) => names.includes(node));
-  if (n) return [claim("do-not-fit", { n })];
-  if (disk) return [claim("disk-attached", { name: disk.node })];
-  const isShort = Object.values(store.table("workload")).some(
-    ({ kind, ready, wanted }) => kind === "StatefulSet" && ready < wanted,
-  );
-  return present(newPods(store)[0] ?? (isShort && claim("not-replaced")));
 }
 
 function lossReport(store: Tables, names: string[]): Report | undefined {

@@ -5,7 +5,7 @@ import { waitingPods } from "../../../cluster/fleet.ts";
 import { isStuck, namesOf as inventory, queuedPods } from "../../../cluster/inventory.ts";
 import { selectedPods } from "../../../cluster/selected-pods.ts";
 import { describePod, nameSuffix, type PodStatus } from "../../../cluster/status.ts";
-import type { PodRow, Tables } from "../../../core/rows.ts";
+import type { PodRow, Rows, Tables } from "../../../core/rows.ts";
 import { namesOf } from "../../../state/names.js";
 import { whyNotScheduled } from "../../../cluster/scheduling.js";
 import { many, t } from "../../../words.js";
@@ -26,6 +26,21 @@ export const imageTag = (image: string): string =>
   image.replace(/@.*/, "").split("/").at(-1)!.split(":")[1] ?? "latest";
 export const byAge = (a: PodRow, b: PodRow): number => a.created - b.created || a.name.localeCompare(b.name);
 export const isFinished = ({ phase }: PodRow): boolean => phase === "Succeeded" || phase === "Failed";
+
+/** Return whether a pod is on its way to being ready. A known problem keeps it from getting there. */
+export function isStarting(store: Tables & { readAt?: number }, pod: PodRow, knowsProblems = true): boolean {
+  const isYoung = !pod.restarts && (store.readAt ?? 0) - pod.created < STARTUP_MS;
+  const isBlocked = knowsProblems && problemOfApp(store, pod.workload);
+  return (
+    !isBlocked && !store.table("lost")[pod.node] && (pod.state === "start" || (pod.state === "unready" && isYoung))
+  );
+}
+
+/** Return what keeps a workload's pods from being created, placed or ready. */
+export const problemOfApp = (store: Tables, key: string): Rows["problem"] | undefined =>
+  Object.values(store.table("problem")).find(
+    ({ app, at, level }) => app === key && level === "bad" && !["source", "service", "policy"].includes(at),
+  );
 
 /** Return the oldest waiting pod that no worker has room for, with the resource that's short and the largest gap. */
 export function findShortage(
@@ -118,8 +133,7 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
   return (pod) => {
     const key = podKey(pod);
     const listed = pod.state;
-    const isStarting = listed === "unready" && !pod.restarts && store.readAt - pod.created < STARTUP_MS;
-    const status = isStarting ? "start" : listed;
+    const status = listed === "unready" && isStarting(store, pod, view.explains) ? "start" : listed;
     const names: string[] = namesOf(store, "Pod", key);
     const isFocused = isInFocus(view, pod) || names.some((name) => view.light?.includes(name));
     const isNew = status === "ok" && isFocused && pod.created >= newSince;

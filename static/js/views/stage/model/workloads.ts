@@ -1,7 +1,7 @@
 // What the control plane believes about each Deployment or other workload, and about the autoscaler that scales it.
 
 import { appColor } from "../../../cluster/color.ts";
-import { scalableWorkloads } from "../../../cluster/inventory.ts";
+import { scalableWorkloads, stalePods } from "../../../cluster/inventory.ts";
 import type { AutoscalerRow, PodRow, WorkloadRow } from "../../../core/rows.ts";
 import { connectedVoters, quorumOf } from "../../../core/quorum.ts";
 import { many, number, t } from "../../../words.js";
@@ -88,10 +88,7 @@ function countsOf({ store, explains }: View, key: string, row: WorkloadRow, pods
   const [all, ready] = isLarge ? [row.replicas, row.ready] : [pods.length, listed.length];
   // A control plane with no power gives nothing away.
   const isFrozen = (explains || !quorumOf(store).up) && !quorumOf(store).has;
-  const lost = isLarge
-    ? (store.table("census").stale?.[key] ?? 0)
-    : listed.filter((pod) => pod.state === "ghost").length;
-  const stale = isFrozen ? ready : explains ? Math.min(lost, ready) : 0;
+  const stale = isFrozen ? ready : explains ? Math.min(stalePods(store, key), ready) : 0;
   const old = isFrozen
     ? 0
     : listed.filter((pod) => !(explains && pod.state === "ghost") && !row.images.includes(pod.image)).length;

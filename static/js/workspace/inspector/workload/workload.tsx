@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { appColor } from "../../../cluster/color.ts";
+import { stalePods } from "../../../cluster/inventory.ts";
 import { SCALABLE_KINDS, Scaler } from "../../../cluster/scaler.tsx";
 import { isMany } from "../../../cluster/size.ts";
 import { Cube } from "../../../views/stage/icons.tsx";
@@ -94,6 +95,7 @@ export function WorkloadPanel(target: Target): VNode {
 }
 
 function WorkloadStatus({ workload: { kind, spec, status, row, ready, wanted } }: Props): VNode | undefined {
+  const { store, explains } = useInspector();
   if (kind === "Job")
     return (
       spec && (
@@ -115,6 +117,12 @@ function WorkloadStatus({ workload: { kind, spec, status, row, ready, wanted } }
     return (
       <Status level={row.stuck ? "bad" : "warn"} term="rollout">
         {t("{n} of {total} updated", { n: number(row.updated), total })}
+      </Status>
+    );
+  if (row && explains && stalePods(store, `${row.ns}/${row.kind}/${row.name}`))
+    return (
+      <Status level="warn" term="phase-ghost">
+        {t("thinks {ready} ready", { ready: number(ready) })}
       </Status>
     );
   return (
