@@ -69,6 +69,9 @@ def _coming_eviction(
     ready = get_condition(node, "Ready")
     if zone is not None and zone.interval == NEVER:
         return None, "too-many"
-    if zone is None or ready is None or zone.waiting[:1] != [node.metadata.name]:
-        return None, "queued"
-    return max(ready.last_transition_time or 0, zone.token_at) + toleration, ""
+    since = (ready and ready.last_transition_time) or 0
+    # Another node can still get ahead of one that waits for its turn.
+    is_next = (
+        zone is not None and zone.waiting[:1] == [node.metadata.name] and zone.token_at <= since
+    )
+    return (since + toleration, "") if is_next else (None, "queued")

@@ -27,6 +27,8 @@ SCRIPTS = [
     "default: kubectl create quota few --hard=pods=8; watch 2; cut worker-3; watch 35",
     "default: kubectl scale deploy/web --replicas=2; watch 5; power-off worker-1; watch 15",
     "default: kill-process worker-1 kubelet; watch 2; kill-process worker-2 kubelet; watch 2; kill-process worker-3 kubelet; watch 2; kill-process worker-4 kubelet; watch 20",
+    "default: kubectl delete service pay; watch 5",
+    "five-control-plane-nodes: power-off zone/b; watch 25",
 ]
 
 

@@ -7,7 +7,7 @@ import type { Tables } from "../../../core/rows.ts";
 import { demandOf, healthOf } from "../../../state/demand.js";
 import { rulesOf } from "../../../state/ingresses.js";
 import { because, many, number, RATE_MIN, t } from "../../../words.js";
-import { has, type View } from "../view.ts";
+import { has, revealsMissing, type View } from "../view.ts";
 import { shorten } from "./pods.ts";
 import { type Flow, type Hop, type Level, present, type Service, type Span, sum, type Traffic } from "./scene.ts";
 
@@ -74,8 +74,11 @@ function namedServices(view: View, rates: Record<string, Rates>): string[] | und
 
 function chooseServices(view: View, rates: Record<string, Rates>): string[] {
   const { store } = view;
-  const [all, named] = [namesOf(store).services, namedServices(view, rates)];
+  const named = namedServices(view, rates);
   if (named) return named;
+  // Requests to a Service that doesn't exist fail where it should be.
+  const missing = Object.keys(rates).filter((key) => key && rates[key].rps && !store.table("service")[key]);
+  const all = [...namesOf(store).services, ...missing];
   if (all.length <= FEW_SERVICES) return all;
   const needed = all.filter(
     (key) =>
@@ -178,7 +181,12 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
   const health = healthOf(rates && { ...rates, rps: rates.rps - lost, errors: rates.errors - lost });
   const problem = problemOf(view, key);
   const total = row?.listed ?? endpoints.length;
-  const listed = !row ? t("doesn’t exist") : !total ? t("no ready pods") : many("{n} endpoint", "{n} endpoints", total);
+  const isMissing = !row && (Boolean(view.setup.services?.length) || revealsMissing(view, { kind: "Service", key }));
+  const listed = isMissing
+    ? t("doesn’t exist")
+    : !total
+      ? t("no ready pods")
+      : many("{n} endpoint", "{n} endpoints", total);
   const badge: Span | undefined =
     health.level === "bad" || (problem && total)
       ? { text: t("failing"), level: "bad", term: "failed" }
