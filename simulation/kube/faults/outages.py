@@ -15,7 +15,7 @@ from simulation.machines.machine import BOOTING, WORKER
 
 RELAPSE: Duration = 20 * SECOND
 """Trouble that returns this soon continues the last outage, as when each pod of a rollout drops a few requests."""
-CAUSE_AGE_MAX: Duration = 5 * SECOND
+PROXY_LAG: Duration = 5 * SECOND
 """Proxies have acted on a change by then."""
 
 
@@ -102,7 +102,7 @@ def _close(outage: Outage, now: Instant) -> None:
     outage.end, phases = now, outage.phases
     # The proxies' last moment of catching up belongs to the phase before it.
     was_repaired = len(phases) > 1 and phases[-2][1] in ("replacing", "returning")
-    if was_repaired and now - phases[-1][0] <= CAUSE_AGE_MAX:
+    if was_repaired and now - phases[-1][0] <= PROXY_LAG:
         phases.pop()
 
 
@@ -161,7 +161,7 @@ def _find_cause(cluster: FaultsCluster, route: str) -> int:
     command = 0
     for entry in reversed(cluster.ledger.entries.values()):
         key, params = entry.reason.key, entry.reason.params
-        if entry.at < cluster.now - CAUSE_AGE_MAX:
+        if entry.at < cluster.now - PROXY_LAG:
             break
         if (
             (entry.at == cluster.now and entry.id == cluster.last_fault)
