@@ -97,10 +97,11 @@ def is_monitoring_nodes(world: World) -> bool:
     holder = world.manager.state.holder
     if not holder or not world.has_quorum():
         return False
-    # Its writes go through its own etcd member, which has to reach the leader.
-    return world.links.are_sound() or world.links.both_ways(
-        holder, world.consensus.leader() or holder
-    )
+    if world.links.are_sound():
+        return True
+    # Its writes go through its own etcd member, which has to reach a majority and the leader.
+    leader = world.consensus.leader() or holder
+    return world.api.can_write_from(holder) and world.links.both_ways(holder, leader)
 
 
 def _judged_at(world: World, node: str) -> Instant | None:

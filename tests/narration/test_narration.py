@@ -29,6 +29,7 @@ SCRIPTS = [
     "default: kill-process worker-1 kubelet; watch 2; kill-process worker-2 kubelet; watch 2; kill-process worker-3 kubelet; watch 2; kill-process worker-4 kubelet; watch 20",
     "default: kubectl delete service pay; watch 5",
     "five-control-plane-nodes: power-off zone/b; watch 25",
+    "default: power-off cp-1; watch 40; power-on cp-1; watch 2; power-off worker-3; watch 10; cut cp-3; watch 2",
 ]
 
 

@@ -56,7 +56,8 @@ def reality(lab):
         "writes": world.has_quorum(),
         "voters": max(len(world.consensus.reachable_members(each)) for each in members),
         "spare": spare_voters(lab),
-        "controller": world.controller_manager()
+        "controller": world.consensus.is_in_quorum(world.controller_manager())
+        and world.controller_manager()
         in world.consensus.reachable_members(world.consensus.leader()),
         "ballots": {n: [e["term"], e["vote"]] for n, e in world.consensus.rows(world.now).items()},
     }
