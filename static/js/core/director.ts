@@ -78,7 +78,8 @@ const hasJumped = (before: Frame, after: Frame) =>
   after.at < before.at || after.at - before.at > FRAME_GAP_MAX_MS * Math.max(speedOf(before), speedOf(after));
 const hasAction = (before: State, { story = {} }: State) =>
   story !== before.story && Object.entries(story).some(([id, row]) => row.action && row !== before.story?.[id]);
-const hasLostMember = (before: State, { member = {} }: State) =>
+const hasLostMember = (before: State, { member = {}, link }: State) =>
+  link !== before.link ||
   Object.entries(member).some(([name, { role }]) => role === "down" && before.member?.[name]?.role !== role);
 
 export class Director {
@@ -231,7 +232,7 @@ export class Director {
     });
     take.round = null;
     this.#hasFailed = !round.winner;
-    // A power-off never waits for the election that it causes.
+    // A power-off or a cut never waits for the election that it causes.
     this.#play(isDecisive && hasLostMember(before, take.tables) ? [{ beat: cues.at(-1)!.beat }] : cues, now);
   }
 
