@@ -28,8 +28,8 @@ def story_lines(page: Page) -> list[str]:
 
 
 def expect_outage_in_charts(page: Page) -> None:
-    """Wait until the timeline shows slow requests and the chart has more than one color."""
-    expect(page.locator("#timeline [data-period=slow]").first).to_be_visible()
+    """Wait until the timeline shows failing requests and the chart has more than one color."""
+    expect(page.locator("#timeline [data-period=failing]").first).to_be_visible()
     page.wait_for_function(f"() => ({INKED})() > 3")
 
 

@@ -53,6 +53,7 @@ def test_an_outage_stays_on_the_timeline_after_an_undo_and_a_reload(visit):
     page.reload()
 
     expect(page.locator("[data-period=failing]")).to_have_count(1)
+    expect(page.locator("[data-period=slow]")).to_have_count(1)
 
 
 def test_feedback_moves_no_power_button_on_a_phone(visit):
