@@ -71,6 +71,22 @@ def test_feedback_moves_no_power_button_on_a_phone(visit):
     assert other.bounding_box()["y"] == pytest.approx(top, abs=3)
 
 
+def test_a_lost_ingress_controller_does_not_push_the_workers_down_on_a_phone(visit):
+    visitor = visit(width=390, height=664).open_lab()
+    button = visitor.page.locator("#scene [data-power=worker-1]")
+    visitor.pause()
+    visitor.page.evaluate("document.fonts.ready")
+    visitor.wait_for_redraw()
+    top = button.bounding_box()["y"]
+
+    visitor.page.locator("#scene [data-power=worker-4]").click()
+    visitor.advance(1)
+    expect(visitor.page.locator("[data-caption]")).to_contain_text("ingress controller")
+    visitor.wait_for_redraw()
+
+    assert button.bounding_box()["y"] == pytest.approx(top, abs=8)
+
+
 def test_details_and_the_terminal_leave_room_for_every_worker_in_a_stuck_rollout(visit):
     visitor = visit(width=1366, height=650).open_lab()
     page = visitor.page

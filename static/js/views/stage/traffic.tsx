@@ -47,7 +47,8 @@ export function TrafficView({
           class={styles.ingress}
           data-card="ingress"
           data-level={ingress.level || undefined}
-          data-quiet={!ingress.level && !ingress.details.length ? "" : undefined}
+          // On a phone, it would push the power buttons down for the few seconds that one controller fails.
+          data-quiet={ingress.badge?.term !== "no-controller" && !ingress.details.length ? "" : undefined}
         >
           <span data-end="ingress">
             <Icon name="door" />
