@@ -1,5 +1,7 @@
 """Tooltips by mouse, touch and keyboard, and feedback on buttons, on recorded frames."""
 
+import time
+
 import pytest
 from playwright.sync_api import expect
 
@@ -95,7 +97,9 @@ def check_a_long_press_explains_a_button_and_does_not_press_it(lab: RecordedLab)
     tool = page.context.new_cdp_session(page)
     at = [{"x": box["x"] + 10, "y": box["y"] + 10}]
 
-    tool.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": at})
+    # The page measures a press by its events' times, and a fake timer can fire early.
+    start = {"type": "touchStart", "touchPoints": at, "timestamp": time.time() - 0.6}
+    tool.send("Input.dispatchTouchEvent", start)
     expect(page.locator("#tip b")).to_contain_text("Pause")
     tool.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
