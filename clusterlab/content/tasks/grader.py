@@ -107,6 +107,8 @@ def settle_lab(task: Task, final: Snapshot) -> Runner:
     if final.genesis.engine < SHUTDOWN_RACE_ENGINE:
         sandbox.lab.world.traffic.state.skips_shutdown_race = True
     sandbox.settle()
+    if cycle := task.definition.cycle:
+        sandbox.lab.advance(sandbox.lab.now + -sandbox.lab.now % cycle)
     return sandbox
 
 
@@ -120,8 +122,7 @@ def passes(check: Check, chaos: ChaosSetup, final: Snapshot) -> bool:
 
 def record_check(task: Task, name: str, final: Snapshot) -> Recording:
     """Run one check again, exactly as `grade` does, and return what happened in its lab."""
-    check, learners = task.definition.checks[name], open_sandbox(final, task.files)
-    learners.settle()
+    check, learners = task.definition.checks[name], settle_lab(task, final)
     sandbox = open_for_check(task, check, Snapshot.temporary(learners.lab))
     recorder = sandbox.record(TOPICS)
     if _behaves(sandbox, check) and check.survives:

@@ -159,6 +159,8 @@ class Definition(Record):
     """The task's place among the survival challenges, which drills and the practice exam leave out."""
     result: Result | None = None
     tradeoff: Tradeoff | None = None
+    cycle: Span = 0
+    """The period of a timer that affects the checks, such as a heartbeat. They always start at the same point in it."""
 
 
 class TaskText(Record):

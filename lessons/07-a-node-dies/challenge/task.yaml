@@ -6,11 +6,13 @@ lab: {scenario: default, control_plane: 1}
 files: [pay.yaml]
 # Detection takes 40 to 55 seconds, and a new pod needs about 30 more.
 cases:
-  - {glitch: "180", deadline: "245", toleration: "150", shortest: "135", best: "204"}
-  - {glitch: "220", deadline: "285", toleration: "190", shortest: "175", best: "244"}
-  - {glitch: "260", deadline: "325", toleration: "230", shortest: "215", best: "285"}
+  - {glitch: "180", deadline: "245", toleration: "150", shortest: "135", best: "205"}
+  - {glitch: "220", deadline: "285", toleration: "190", shortest: "175", best: "245"}
+  - {glitch: "260", deadline: "325", toleration: "230", shortest: "215", best: "286"}
 # Without this, the learner's `kubectl apply` would print a long warning.
 setup: [kubectl apply set-last-applied -f pay.yaml --create-annotation]
+# The time until a failure is detected depends on the worker's last heartbeat.
+cycle: 10s
 checks:
   serving:
     points: 1
@@ -50,7 +52,8 @@ tradeoff:
   measure: seconds()
   unit: seconds
   best: "{best}"
-  margin: 10
+  # Workers send their heartbeats at different times.
+  margin: 5
 solution:
   - &edit "sed -i 's/Seconds: 300/Seconds: {toleration}/' pay.yaml"
   - &apply kubectl apply -f pay.yaml

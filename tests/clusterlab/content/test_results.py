@@ -12,7 +12,9 @@ from clusterlab.content.problems import InvalidContent
 from clusterlab.content.tasks.grader import grade
 from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.proof import find_mistakes, open_task
+from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import Result, Tradeoff
+from simulation.scenarios.runner import Snapshot
 from tests.support.server.lesson_copies import change
 
 SALE = COURSE_DIR / "01-container-or-virtual-machine" / "challenge"
@@ -47,6 +49,20 @@ def test_a_reading_from_the_grader_equals_a_separate_measurement():
 
     lost = 42 * int(task.variables["deadline"])
     assert meter.measure(task.definition.result) == measure_untouched(task, start) == lost
+
+
+def test_a_cost_is_the_same_at_any_point_between_two_heartbeats():
+    task = load_task(PAYMENTS, 1)
+    lab, tradeoff = open_sandbox(open_task(task), task.files), task.definition.tradeoff
+    lab.run([*task.definition.solution, "settle"])
+    costs = set()
+
+    for _ in range(3):
+        lab.run(["wait 3300ms"])
+        costs.add(Meter(task, Snapshot.temporary(lab.lab)).measure(tradeoff))
+
+    (cost,) = costs
+    assert cost > int(tradeoff.best) + tradeoff.margin
 
 
 @pytest.mark.parametrize(
