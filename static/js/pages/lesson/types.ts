@@ -189,6 +189,8 @@ export interface RunState {
   /** Whether Undo would do anything, apart from the commands that the latest action listed as `failed`. */
   can_undo: boolean;
   dead_end: boolean;
+  /** Why an incident's fix didn't hold on a copy of the lab. */
+  setback?: Text | null;
   /** Whether the step ended in another way than its explanation describes. */
   differed: boolean;
   /** Whether the learner has caught up with their class. */
