@@ -176,7 +176,7 @@ steps:
 
   - id: outage
     optional: true
-    figures: [placement pay, workers pay, browser http://shop.local/ compact]
+    figures: [placement pay, browser http://shop.local/ compact]
     explanations: always
     do:
       control: power worker-3
@@ -194,7 +194,7 @@ steps:
 
   - id: prefer
     optional: true
-    figures: [placement pay, workers pay, browser http://shop.local/ compact]
+    figures: [placement pay, browser http://shop.local/ compact]
     explanations: always
     say: {light: [rules]}
     do:
@@ -222,13 +222,13 @@ steps:
             kubectl patch deployment pay -p
             '{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"dedicated","operator":"Exists"}]}]}}}}}}}'
     run:
-      until: 'deployment("pay").ready == deployment("pay").replicas && answers("shop.local/")'
+      until: 'deployment("pay").ready == deployment("pay").replicas && pods("pay").all(p, p.node != "") && answers("shop.local/")'
       limit: 2m
       speed: 4
     after: {light: [rules, browser]}
 
   - id: back
-    figures: [placement pay, workers pay]
+    figures: [placement pay]
     optional: true
     explanations: always
     predict:

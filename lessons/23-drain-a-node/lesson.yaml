@@ -127,7 +127,7 @@ steps:
         other: [kubectl drain worker-2 --ignore-daemonsets, kubectl drain worker-3 --ignore-daemonsets --timeout=10s]
         cordon: [kubectl cordon worker-3]
     run: {for: 33s, speed: 4}
-    after: {light: [budget, drain]}
+    after: {light: [budget]}
 
   - id: spare
     controls: [minimum, replicas, drain]
@@ -181,8 +181,7 @@ steps:
   - id: upgrade
     start: new
     lab: {scenario: default, adds: ./search.yaml, control_plane: 1}
-    # worker-1's bar would show what it's short of.
-    figures: &draining [stage workers only control-plane drain search worker-2]
+    figures: &draining [drain search]
     explanations: never
     say: {light: [pod/search]}
     run:
@@ -204,8 +203,8 @@ steps:
     see: {right: c}
 
   - id: told
-    figures: [drain search]
-    say: {light: [budget, worker-1]}
+    figures: [capacity memory search]
+    say: {light: [worker-1]}
     rule: {about: spare/after}
 
   - id: your-turn

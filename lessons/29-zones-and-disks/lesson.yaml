@@ -33,6 +33,7 @@ controls:
 
 steps:
   - id: outage
+    figures: &stateless [stage workers zones taints recovery caption, traffic web]
     controls: [zone-a, zone-b]
     do:
       goal: failing("web") > 0 && !machine("worker-1").on && !machine("worker-2").on && (machine("worker-3").on || machine("worker-3").booting)
@@ -46,6 +47,7 @@ steps:
     after: {light: [pod/web]}
 
   - id: spread
+    figures: *stateless
     start: first
     do:
       control: editor web.yaml
@@ -66,6 +68,7 @@ steps:
         unknown: ["kubectl get deployment web -o yaml | sed s,kubernetes.io/hostname,zone, | kubectl replace -f -"]
 
   - id: survive
+    figures: *stateless
     controls: [zone-a, zone-b]
     do:
       speed: 12
@@ -96,7 +99,7 @@ steps:
 
   - id: stuck
     # Where the disk is attached would give the diagnosis away.
-    figures: &symptoms [stage workers zones disks symptoms, traffic web]
+    figures: &symptoms [zones web symptoms]
     controls: [power]
     predict:
       right: c

@@ -351,16 +351,6 @@ test("a lesson's focus mutes the other pods, but leaves none out", () => {
   assert.deepEqual(scene.traffic.services.map(({ key }) => key), ["default/pay"]);
 });
 
-test("a lesson draws a disk in its zone, and only names its worker where that gives nothing away", () => {
-  const store = withTables(lab(SHOP), { disk: { orders: { node: "worker-1", claim: "default/orders", attached: true, detaches_at: null } } });
-  const disks = (...figure) => {
-    const { zones, rows } = sceneOf(store, { setup: setupOfFigures([figure]) });
-    return [zones, rows].map((places) => wordsOf(places.map(({ tags }) => tags.filter(({ look }) => look === "disk"))));
-  };
-  assert.deepEqual(disks("zones", "web"), [["Disk for orders · ↔ worker-1"], []]);
-  assert.deepEqual(disks("stage", "workers", "zones", "disks", "symptoms"), [["Disk for orders"], []]);
-});
-
 test("the autoscaler shows the measured usage, and says when pods without metrics hold it back", () => {
   const text = (fields) => {
     const sums = [{ metric: "cpu", percent: true, target: 50, measured: 130, used: 130, kept: "", missing: 0, unready: 0, trouble: "", ...fields }];

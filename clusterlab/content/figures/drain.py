@@ -1,4 +1,6 @@
-"""`drain [WORKLOAD]`: a preset of the stage, with the latest `kubectl drain` and a workload's PodDisruptionBudget.
+"""`drain [WORKLOAD]`: the latest `kubectl drain`, whose evictions pass a workload's PodDisruptionBudget or bounce off it.
+
+With `only` and the names of workers, the other workers are left out.
 
 The pods that the budget covers have a shield. While explanations are shown, the budget shows how many disruptions it
 allows. `drain` and `budget` highlight the command and the budget.

@@ -1,7 +1,8 @@
-"""`placement [WORKLOAD] [worker-N]`: a preset of the stage, with the workers' taints and labels.
+"""`placement [WORKLOAD] [worker-N]`: the workers with their labels, and a gate on each one that has a taint.
 
-With a workload, the control plane shows its tolerations, node selector and node affinity. While
-explanations are shown, each worker says whether it would accept a new pod. Naming a worker that doesn't exist yet
+New pods pass a gate or bounce off it. A workload gets its own path to each worker, and a card with its tolerations, node
+selector and node affinity. While it has Pending pods, its paths only appear with the explanations.
+Naming a worker that doesn't exist yet
 keeps a place for it. `taint`, `label` and `rules` highlight the taints, the labels and the workload's rules.
 """
 

@@ -1,6 +1,7 @@
-"""`zones SERVICE`: a preset of the stage, with the workers by zone, their zonal disks and the requests to a Service.
+"""`zones SERVICE [symptoms]`: the workers by zone, their zonal disks and the requests to a Service.
 
-A disk is drawn in its zone, and names its worker. `volumes` highlights the disks, and `queue` the Pending pods.
+A disk is drawn in its zone, with a cable to its worker. `symptoms` hides the cable to a dead worker until explanations
+are shown. `volumes` highlights the disks, and `queue` the Pending pods.
 """
 
 from collections.abc import Sequence
@@ -14,4 +15,4 @@ def _shows(tables: Tables, words: Sequence[str]) -> list[str]:
     return [*workers.FIGURE.shows(tables, ()), "volumes", f"service/{words[0]}"]
 
 
-FIGURE = Figure(_shows, required=("SERVICE",))
+FIGURE = Figure(_shows, required=("SERVICE",), options=("symptoms",))

@@ -1,12 +1,14 @@
 """The `placement` table: the nodes' taints and labels, and which nodes each workload's new pods may use.
 
-A node's key is its name, and a workload's is "namespace/Kind/name". The taints and labels that Kubernetes sets
+A node's key is its name, and a workload's is "namespace/Kind/name". A pod with tolerations has the row
+"Pod/namespace/name". The taints, tolerations and labels that Kubernetes sets
 itself are left out. Free resources aren't considered.
 """
 
 from msgspec.structs import replace
 
 from simulation.kube.controllers.daemonset.controller import tolerations_of
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.pod import Pod, Toleration
 from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
@@ -37,6 +39,8 @@ def read(world: World) -> Rows:
         *world.store.list(StatefulSet),
     ]
     rows = {node.name: _node_row(node) for node in nodes}
+    pods = user_objects(pod for pod in world.store.list(Pod) if _custom_tolerations(pod))
+    rows |= {f"Pod/{key_of(pod)}": {"tolerations": _custom_tolerations(pod)} for pod in pods}
     return rows | {
         object_row_key(each): _workload_row(each, nodes) for each in user_objects(workloads)
     }
@@ -48,6 +52,10 @@ def _is_built_in(key: str) -> bool:
 
 def _custom_taints(node: NodeInfo) -> list[Taint]:
     return first_few(each for each in node.taints if not _is_built_in(each.key))
+
+
+def _custom_tolerations(pod: Pod) -> list[str]:
+    return first_few(_format_taint(each) for each in pod.spec.tolerations if not _is_built_in(each.key))
 
 
 def _format_taint(taint: Taint | Toleration) -> str:

@@ -222,7 +222,7 @@ export interface MetricSum extends Record<
   trouble: string;
 }
 
-/** A node's row has the first two fields, and a workload's row has the others. */
+/** A node's row has the first two fields, a workload's row has the others, and a pod's only has `tolerations`. */
 export interface PlacementRow {
   taints: string[];
   labels: string[];

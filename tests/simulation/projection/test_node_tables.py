@@ -29,6 +29,14 @@ def test_a_toleration_opens_a_tainted_node_and_a_selector_closes_the_unlabeled_o
     }
 
 
+def test_only_a_pod_with_its_own_toleration_has_a_row():
+    lab = a_lab()
+    verdicts_with(lab, '{"tolerations":[{"key":"gpu","operator":"Exists"}]}')
+    lab.advance(lab.now + SECOND)
+    rows = [(key.split("-")[0], row) for key, row in placement.read(lab.world).items() if key.startswith("Pod/")]
+    assert rows == [("Pod/default/pay", {"tolerations": ["gpu"]})]
+
+
 def test_a_cordoned_node_is_unavailable_without_listing_its_built_in_taint():
     lab = a_lab()
     run(lab, "kubectl cordon worker-2")

@@ -108,6 +108,40 @@ def check_the_pod_figure_shows_mount_paths_and_each_pods_tickets(page: Page, sho
     expect(bicycles).to_have_count(3)
 
 
+@about("place-pods-on-nodes", "laptop", "en")
+def check_a_gate_only_opens_for_a_toleration(page: Page, show: Show) -> None:
+    for position, outcome in {"admit/say": "bounces", "why/do": "idle", "label/after": "passes"}.items():
+        show(position)
+        expect(page.get_by_label("pay → worker-3")).to_have_attribute("data-outcome", outcome)
+        expect(page.get_by_label("others → worker-3")).to_have_attribute("data-outcome", "bounces")
+
+
+@about("drain-a-node", "phone", "ko")
+def check_an_eviction_bounces_until_there_is_a_spare_pod(page: Page, show: Show) -> None:
+    for position, outcome in {"blocked/predict": "idle", "blocked/after": "bounces", "spare/after": "passes"}.items():
+        show(position)
+        expect(page.locator("#place [data-outcome]")).to_have_attribute("data-outcome", outcome)
+        assert page.evaluate("gallery.findLayoutProblems()") == []
+
+
+@about("zones-and-disks", "laptop", "en")
+def check_the_cable_follows_the_attachment(page: Page, show: Show) -> None:
+    holder = page.locator("#place [data-node]:has([data-plugged]) header b")
+    holders = {"why/do": [], "why/after": ["worker-1"], "release/after": ["worker-2"], "return/do": []}
+    for position, names in holders.items():
+        show(position)
+        expect(holder).to_have_text(names)
+    expect(page.locator("#place [data-node=worker-1]")).to_contain_text("node.kubernetes.io/out-of-service")
+    expect(page.locator("#place [data-phase=pend]")).to_be_in_viewport()
+
+
+@about("pod-security", "laptop", "en")
+def check_each_setting_closes_a_gap_in_the_wall(page: Page, show: Show) -> None:
+    for position, count in {"lock-down/do": 0, "lock-down/after": 3, "user/after": 4}.items():
+        show(position)
+        expect(page.locator("#place [data-outcome=bounces]")).to_have_count(count)
+
+
 @about("grant-permissions", "phone", "en")
 def check_a_service_account_shows_its_namespace(page: Page, show: Show) -> None:
     show("rebind/after")

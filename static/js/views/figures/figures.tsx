@@ -7,10 +7,9 @@ import { isOnStage } from "../stage/presets.ts";
 import { CATALOG, type Figure } from "./catalog.ts";
 import styles from "./figures.module.css";
 import { type FigureView, ViewContext } from "./kit/view.ts";
+import { parse } from "./parse.ts";
 
 const RETRY_MS = 2_000;
-
-const parse = (rows: string[]) => rows.map((row) => row.split("|").map((figure) => figure.trim().split(/\s+/)));
 
 /** Separate the figures that make up the stage from the rows that go above and below it. */
 export function splitFigures(rows: string[]): { above: string[]; stage: string[][]; below: string[] } {

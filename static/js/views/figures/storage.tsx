@@ -42,14 +42,16 @@ export function Disk({
   term,
   contents,
   end,
+  names = ["volumes"],
 }: {
   name: string;
   term: string;
   contents?: DiskContents;
   end?: string;
+  names?: string[];
 }): VNode {
   return (
-    <Thing names={["volumes"]} end={end} class={styles.disk} isVacant={!contents}>
+    <Thing names={names} end={end} class={styles.disk} isVacant={!contents}>
       <Note term={term}>{kindLabel("", name)}</Note>
       {contents && <Contents {...contents} />}
     </Thing>

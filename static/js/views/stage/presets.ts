@@ -14,7 +14,7 @@ interface Preset {
 
 const PLANE: Layer[] = ["control-plane", "members"];
 const TRAFFIC: Layer[] = ["customers", "services"];
-const MACHINE = /^(worker-\d+|cp-\d+|server(-\w+)?)$/;
+export const MACHINE = /^(worker-\d+|cp-\d+|server(-\w+)?)$/;
 
 const PRESETS: Record<string, Preset> = {
   stage: {
@@ -67,9 +67,6 @@ const PRESETS: Record<string, Preset> = {
     },
     names: ["apps", "services", "subject"],
   },
-  placement: { layers: ["workers", "control-plane", "placement"], names: ["apps", "subject"] },
-  drain: { layers: ["workers", "control-plane", "drain"], names: ["subject"] },
-  zones: { layers: ["workers", ...TRAFFIC, "zones", "disks", "taints", "recovery", "caption"], names: ["services"] },
   "node-pool": { layers: ["workers", ...TRAFFIC, "control-plane", "scheduler", "queue", "cost"], names: ["services"] },
   servers: {
     layers: ["workers", "memory", "basics", "control-plane", "deployments", "heartbeats"],
@@ -145,11 +142,5 @@ export function setupOfParts(shows: string[], names: string[], spare = ""): Setu
 
 /** Return the optional tables that a setup reads. */
 export function topicsOf({ layers }: Setup): string[] {
-  const topics: Partial<Record<Layer, string>> = {
-    follow: "heartbeats",
-    placement: "placement",
-    drain: "drain",
-    disks: "volumes",
-  };
-  return [...new Set(layers.flatMap((layer) => topics[layer] ?? []))];
+  return layers.includes("follow") ? ["heartbeats"] : [];
 }

@@ -106,7 +106,7 @@ export interface Setup {
   services?: string[];
   /** The machines to focus on. One that doesn't exist yet gets an empty place. */
   machines?: string[];
-  /** The workload whose template, controller, rules or budget the control plane shows. */
+  /** The workload whose template or controller the control plane shows. */
   subject?: string;
   /** A lesson has larger badges and fewer asides, and names a stopped process only while it `explains`. */
   isLesson?: boolean;

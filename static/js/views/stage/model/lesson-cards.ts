@@ -1,14 +1,14 @@
-// The control plane's cards that each explain one thing in a lesson: a controller's decision, a timer, a rule or a budget.
+// The control plane's cards that each explain one thing in a lesson: a controller's decision, a timer or the workers' cost.
 
 import { countFailures } from "../../../cluster/failures.ts";
 import { namesOf } from "../../../cluster/inventory.ts";
 import { nameSuffix } from "../../../cluster/status.ts";
 import type { AppRow } from "../../../core/app-rows.ts";
-import type { DrainRow, PodRow, Tables } from "../../../core/rows.ts";
+import type { PodRow, Tables } from "../../../core/rows.ts";
 import { between, lasting, many, number, span, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { activeGroups, latestDecision, rolloutActions } from "./deployment-history.ts";
-import { byAge, imageTag, isFinished, podKey } from "./pods.ts";
+import { byAge, imageTag, isFinished } from "./pods.ts";
 import { type Card, present, type Span } from "./scene.ts";
 import { progress, type Timer, timersOf, tolerationMs } from "./timers.ts";
 import { followedNode } from "./workers.ts";
@@ -32,8 +32,6 @@ export function lessonCards(view: View): Card[] {
     app && has(view, "rollout") && rolloutCard(view.store, app),
     ...(has(view, "timers") ? timerCards(view) : []),
     has(view, "timers") && !has(view, "follow") && replacementCard(view),
-    has(view, "placement") && view.setup.subject && rulesCard(view),
-    ...(has(view, "drain") ? drainCards(view) : []),
     ...(has(view, "cost") ? costCards(view.store) : []),
   );
 }
@@ -167,86 +165,6 @@ function replacementCard({ store, setup }: View): Card | undefined {
   return old && fresh?.ip
     ? { key: "replacement", lines: [line(t("Old pod"), old), line(t("New pod"), fresh)] }
     : undefined;
-}
-
-function rulesCard({ store, setup: { subject = "" } }: View): Card {
-  const kind = ["Deployment", "DaemonSet", "StatefulSet"].find(
-    (each) => store.table("placement")[`default/${each}/${subject}`],
-  );
-  const card = { key: `default/${kind}/${subject}`, names: ["rules", `${kind?.toLowerCase()}/${subject}`] };
-  if (!kind) return { ...card, look: "vacant", lines: [[title(subject)], [{ text: t("not created yet") }]] };
-  const row = store.table("placement")[card.key];
-  const rule =
-    (label: string, term: string) =>
-    (text: string): Span => ({ text: `${label}: ${text}`, look: "pill", term });
-  const rules = [
-    ...row.tolerations.map(rule(t("Toleration"), "toleration")),
-    ...row.selector.map(rule(t("Node selector"), "node-selector")),
-    ...row.required.map(rule(t("Required affinity"), "node-affinity")),
-    ...row.preferred.map(rule(t("Preferred affinity"), "node-affinity")),
-  ];
-  return {
-    ...card,
-    target: { kind, key: `default/${subject}` },
-    lines: [[{ text: kind }, title(subject)], rules.length ? rules : [{ text: t("No placement rules") }]],
-  };
-}
-
-function drainCards(view: View): Card[] {
-  const { command, ...budgets } = view.store.table("drain") as Record<string, DrainRow | undefined>;
-  const status: Span = !command
-    ? { text: t("Not running") }
-    : {
-        running: {
-          text: many("waiting for {n} pod", "waiting for {n} pods", command.pods_left),
-          level: "warn" as const,
-        },
-        drained: { text: `✓ ${t("drained")}`, level: "ok" as const },
-        interrupted: { text: t("stopped") },
-        failed: { text: `✕ ${t("gave up")}`, level: "bad" as const },
-      }[command.state];
-  const refusals = command?.refusals
-    ? { text: t("refused {n}×", { n: number(command.refusals) }), level: "bad" as const }
-    : undefined;
-  return present<Card>(
-    // A script's drain is forgotten when it ends, so beside a budget, no card is better than "Not running".
-    (command || !view.setup.subject) && {
-      key: "drain",
-      names: ["drain"],
-      term: "drain",
-      look: command ? undefined : "vacant",
-      lines: [
-        [{ text: ["kubectl drain", ...(command?.nodes ?? [])].join(" "), look: "code" }],
-        present(status, refusals),
-      ],
-    },
-    view.setup.subject && budgetCard(view, budgets, view.setup.subject),
-  );
-}
-
-function budgetCard({ store, explains }: View, budgets: Record<string, DrainRow | undefined>, name: string): Card {
-  const pods = podsOf(store, name).map(podKey);
-  // A budget with the workload's name is probably meant for it, even if its selector is wrong.
-  const key =
-    Object.keys(budgets).find((each) => budgets[each]!.pods.some((pod) => pods.includes(pod))) ?? `default/${name}`;
-  const budget = budgets[key];
-  const card = { key: "budget", names: ["budget"] };
-  if (!budget) return { ...card, look: "vacant", lines: [[{ text: t("No budget for {name}", { name }) }]] };
-  const { healthy, required, allowed } = budget;
-  const equation: Span[] = [
-    {
-      text: `${t("{n} healthy", { n: healthy })} − ${t("{n} must stay", { n: required })} ${healthy - required === allowed ? "=" : "→"}`,
-    },
-    { text: t("{n} can go", { n: allowed }), level: allowed ? "ok" : "bad" },
-  ];
-  return {
-    ...card,
-    target: { kind: "PodDisruptionBudget", key },
-    lines: [
-      [{ text: "PodDisruptionBudget", term: "budget" }, title(budget.name), { text: budget.limit, look: "code" }],
-      !budget.pods.length ? [{ text: t("matches no pods"), level: "bad" }] : explains ? equation : [],
-    ],
-  };
 }
 
 function costCards(store: Tables): Card[] {

@@ -126,7 +126,6 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
   const isOld = (pod: PodRow) => store.table("workload")[pod.workload]?.images.includes(pod.image) === false;
   const rollingOut = new Set(pods.filter(isOld).map((pod) => pod.workload));
   const newSince = newSinceOf(view);
-  const shielded = has(view, "drain") ? Object.values(store.table("drain")).flatMap((row) => row.pods ?? []) : [];
   const related = selectedPods(store);
   const namespaces = (app: string) => new Set(pods.filter((pod) => pod.app === app).map((pod) => pod.ns));
   const ambiguous = [...new Set(pods.map((pod) => pod.app))].filter((app) => namespaces(app).size > 1);
@@ -164,7 +163,6 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
         isNew && "new",
         pod.runs && status !== "ok" && "alive",
         isBusy && "busy",
-        shielded.includes(key) && "shielded",
         /\bpause\b/.test(pod.image) && "placeholder",
         related.includes(key) && "related",
       ),

@@ -50,7 +50,7 @@ export interface Card extends Thing {
 /** A small label on a worker. */
 export interface Tag extends Thing {
   text: Text;
-  look?: "plain" | "code" | "disk" | "dashed" | "open";
+  look?: "plain" | "code" | "disk" | "dashed";
   /** Draws recent heartbeats. Each is a share of the line's length, and `end` is where it goes flat. */
   pulse?(now: number): { beats: number[]; end: number };
   gauge?(now: number): number;
@@ -71,7 +71,7 @@ export interface Block extends Thing {
   origin?: string;
   /** The share that a virtual machine's own operating system takes. */
   guest?: number;
-  marks: ("alive" | "new" | "busy" | "muted" | "shielded" | "placeholder" | "related" | "virtual")[];
+  marks: ("alive" | "new" | "busy" | "muted" | "shielded" | "tolerating" | "placeholder" | "related" | "virtual")[];
 }
 
 /** A dead worker's wait for the next step toward recovery. */

@@ -30,7 +30,7 @@ export function tagsOf(view: View, name: string, pods: PodRow[]): Tag[] {
       (ends) => ends.find((end) => view.store.table("machine")[end]?.role === "worker") === name,
       name,
     ),
-    ...(has(view, "placement") ? placementTags(view, name) : has(view, "taints") ? taintTags(view.store, name) : []),
+    ...(has(view, "taints") ? taintTags(view.store, name) : []),
     ...rejectionTags(view, name),
     ...(has(view, "zones") ? diskTags(view, name, pods) : []),
     scalingTag(view, name),
@@ -94,44 +94,17 @@ export function cableTags({ store }: View, test: (ends: string[]) => boolean, ow
     });
 }
 
-function taintTags(store: Tables, name: string): Tag[] {
-  return (store.table("node")[name]?.taints ?? [])
-    .filter((taint) => !OBVIOUS_TAINT.test(taint))
-    .map((taint) => ({
-      key: taint,
-      level: "warn",
-      term: "taint",
-      names: ["taint"],
-      text: t("Taint: {key}", { key: shortTaint(taint) }),
-    }));
-}
+export const visibleTaints = (store: Tables, name: string): string[] =>
+  (store.table("node")[name]?.taints ?? []).filter((taint) => !OBVIOUS_TAINT.test(taint));
 
-function placementTags({ store, setup, explains }: View, name: string): Tag[] {
-  const table = store.table("placement");
-  const workload = Object.entries(table).find(
-    ([key]) => key.startsWith("default/") && key.endsWith(`/${setup.subject}`),
-  )?.[1];
-  const { taints = [], labels = [] } = table[name] ?? {};
-  const verdicts = {
-    allowed: ["ok", `✓ ${t("allowed")}`],
-    preferred: ["ok", `★ ${t("preferred")}`],
-    taint: ["bad", `✕ ${t("tainted")}`],
-    label: ["bad", `✕ ${t("no label")}`],
-    unavailable: ["bad", `✕ ${t("unavailable")}`],
-  } as const;
-  const verdict = explains && workload && verdicts[workload.verdicts[name]];
-  return present<Tag>(
-    verdict && { key: "verdict", look: "plain", level: verdict[0], text: `${setup.subject} ${verdict[1]}` },
-    ...taints.map((key, i): Tag => ({
-      key,
-      level: "warn",
-      term: "taint",
-      names: ["taint"],
-      look: workload?.tolerated[name]?.[i] ? "open" : undefined,
-      text: t("Taint: {key}", { key }),
-    })),
-    ...labels.map((key): Tag => ({ key, term: "label", names: ["label"], text: t("Label: {key}", { key }) })),
-  );
+function taintTags(store: Tables, name: string): Tag[] {
+  return visibleTaints(store, name).map((taint) => ({
+    key: taint,
+    level: "warn",
+    term: "taint",
+    names: ["taint"],
+    text: t("Taint: {key}", { key: shortTaint(taint) }),
+  }));
 }
 
 /** Say why a node rejects the selected Pending pod. */
@@ -162,30 +135,26 @@ export function diskTag(store: Tables, claim: string, note: (now: number) => str
   };
 }
 
-/** A disk stays attached to a dead node until it's detached. The `disks` layer draws it apart from the node, so it names the node. */
-export function attachedDiskTag(view: View, { node, claim, attached, detaches_at: due }: Rows["disk"]): Tag {
-  const { store } = view;
-  if (has(view, "symptoms")) return diskTag(store, claim, () => "");
-  const isStuck = store.table("node")[node]?.ready !== "True";
-  const isTimed = due && !view.hidesForecasts && (view.explains || has(view, "disks"));
-  const status = (now: number) =>
-    !attached
-      ? t("attaching")
-      : !isStuck
-        ? ""
-        : isTimed && due > now
-          ? t("detaches in {span}", { span: timeLeft(due, now) })
-          : t("still attached");
-  const note = (now: number) => present(has(view, "disks") && `↔ ${node}`, status(now)).join(" ");
-  return { ...diskTag(store, claim, note), level: isStuck || !attached ? "warn" : "" };
+/** A disk stays attached to a dead node until it's detached. Without `now`, there's no countdown. */
+export function attachmentStatus(
+  store: Tables,
+  { node, attached, detaches_at: due }: Rows["disk"],
+  now: number | null,
+): string {
+  if (!attached) return t("attaching");
+  if (store.table("node")[node]?.ready === "True") return "";
+  return due && now && due > now ? t("detaches in {span}", { span: timeLeft(due, now) }) : t("still attached");
+}
+
+function attachedDiskTag({ store, explains, hidesForecasts }: View, disk: Rows["disk"]): Tag {
+  const note = (now: number) => attachmentStatus(store, disk, explains && !hidesForecasts ? now : null);
+  return { ...diskTag(store, disk.claim, note), level: attachmentStatus(store, disk, null) ? "warn" : "" };
 }
 
 function diskTags(view: View, name: string, pods: PodRow[]): Tag[] {
   const { store } = view;
   const disks = has(view, "symptoms") ? [] : Object.values(store.table("disk"));
-  const attached = has(view, "disks")
-    ? []
-    : disks.filter((disk) => disk.node === name).map((disk) => attachedDiskTag(view, disk));
+  const attached = disks.filter((disk) => disk.node === name).map((disk) => attachedDiskTag(view, disk));
   const claims = pods.flatMap((pod) => store.table("volumes")[`Pod/${podKey(pod)}`]?.claims ?? []);
   const holder = disks.find((disk) => disk.node !== name && claims.includes(disk.claim))?.node;
   return present<Tag>(

@@ -10,7 +10,7 @@ import { has, type View } from "../view.ts";
 import { amount, freeOf, units } from "./amounts.ts";
 import { byAge, findShortage, isLeftOut, podKey } from "./pods.ts";
 import { type Block, type Countdown, present, type Resource, type Row, type Scene, type Span } from "./scene.ts";
-import { attachedDiskTag, diskTag, tagsOf, timeLeft } from "./tags.ts";
+import { diskTag, tagsOf, timeLeft } from "./tags.ts";
 import { followedPod, progress, timersOf } from "./timers.ts";
 
 /** A cluster needs three zones to survive the loss of any one. With fewer, they would only be clutter, unless a disk is tied to one. */
@@ -248,7 +248,7 @@ function zonesOf(view: View, rows: Row[]): Scene["zones"] {
   const { store } = view;
   const names = [...new Set(rows.map(({ zone }) => zone).filter(Boolean))].sort();
   const disks = Object.values(store.table("disk"));
-  if (!has(view, "zones") || (names.length < ZONES_MIN && !disks.length && !has(view, "disks"))) return [];
+  if (!has(view, "zones") || (names.length < ZONES_MIN && !disks.length)) return [];
   const volumes = store.table("volumes");
   const loose = Object.entries(volumes)
     .filter(([key]) => key.startsWith("PersistentVolumeClaim/"))
@@ -260,12 +260,7 @@ function zonesOf(view: View, rows: Row[]): Scene["zones"] {
   return names.map((name) => ({
     name,
     isDown: rows.every((row) => row.zone !== name || row.look === "off"),
-    tags: [
-      ...disks
-        .filter(({ node }) => has(view, "disks") && store.table("machine")[node]?.zone === name)
-        .map((disk) => attachedDiskTag(view, disk)),
-      ...loose.filter(({ zone }) => zone === name).map(({ claim }) => diskTag(store, claim, () => t("not attached"))),
-    ],
+    tags: loose.filter(({ zone }) => zone === name).map(({ claim }) => diskTag(store, claim, () => t("not attached"))),
   }));
 }
 
