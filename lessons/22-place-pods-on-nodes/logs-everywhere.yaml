@@ -8,7 +8,7 @@ spec:
     spec:
       containers:
         - name: logs
-          image: fluent/fluent-bit:4.0
+          image: shop.local/v2/logs:2.0
       tolerations:
         - key: ___
           operator: Exists

@@ -23,7 +23,9 @@ def read(world: World) -> Rows:
     rows = {key_of(each): _budget_row(world, each) for each in budgets}
     sessions = world.sessions.state.sessions if isinstance(world, TerminalWorld) else {}
     if drains := [each for each in sessions.values() if each.goal == drain.GOAL]:
-        rows["command"] = _command_row(world, drains[-1])
+        # An earlier drain without a timeout can outlast the latest one.
+        running = [each for each in drains if each.exit_code is None]
+        rows["command"] = _command_row(world, (running or drains)[-1])
     return rows
 
 

@@ -55,7 +55,9 @@ def _custom_taints(node: NodeInfo) -> list[Taint]:
 
 
 def _custom_tolerations(pod: Pod) -> list[str]:
-    return first_few(_format_taint(each) for each in pod.spec.tolerations if not _is_built_in(each.key))
+    return first_few(
+        _format_taint(each) for each in pod.spec.tolerations if not _is_built_in(each.key)
+    )
 
 
 def _format_taint(taint: Taint | Toleration) -> str:

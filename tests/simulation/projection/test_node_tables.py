@@ -33,7 +33,11 @@ def test_only_a_pod_with_its_own_toleration_has_a_row():
     lab = a_lab()
     verdicts_with(lab, '{"tolerations":[{"key":"gpu","operator":"Exists"}]}')
     lab.advance(lab.now + SECOND)
-    rows = [(key.split("-")[0], row) for key, row in placement.read(lab.world).items() if key.startswith("Pod/")]
+    rows = [
+        (key.split("-")[0], row)
+        for key, row in placement.read(lab.world).items()
+        if key.startswith("Pod/")
+    ]
     assert rows == [("Pod/default/pay", {"tolerations": ["gpu"]})]
 
 

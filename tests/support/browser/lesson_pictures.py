@@ -110,7 +110,11 @@ def check_the_pod_figure_shows_mount_paths_and_each_pods_tickets(page: Page, sho
 
 @about("place-pods-on-nodes", "laptop", "en")
 def check_a_gate_only_opens_for_a_toleration(page: Page, show: Show) -> None:
-    for position, outcome in {"admit/say": "bounces", "why/do": "idle", "label/after": "passes"}.items():
+    for position, outcome in {
+        "admit/say": "bounces",
+        "why/do": "idle",
+        "label/after": "passes",
+    }.items():
         show(position)
         expect(page.get_by_label("pay → worker-3")).to_have_attribute("data-outcome", outcome)
         expect(page.get_by_label("others → worker-3")).to_have_attribute("data-outcome", "bounces")
@@ -118,7 +122,11 @@ def check_a_gate_only_opens_for_a_toleration(page: Page, show: Show) -> None:
 
 @about("drain-a-node", "phone", "ko")
 def check_an_eviction_bounces_until_there_is_a_spare_pod(page: Page, show: Show) -> None:
-    for position, outcome in {"blocked/predict": "idle", "blocked/after": "bounces", "spare/after": "passes"}.items():
+    for position, outcome in {
+        "blocked/predict": "idle",
+        "blocked/after": "bounces",
+        "spare/after": "passes",
+    }.items():
         show(position)
         expect(page.locator("#place [data-outcome]")).to_have_attribute("data-outcome", outcome)
         assert page.evaluate("gallery.findLayoutProblems()") == []
@@ -127,11 +135,18 @@ def check_an_eviction_bounces_until_there_is_a_spare_pod(page: Page, show: Show)
 @about("zones-and-disks", "laptop", "en")
 def check_the_cable_follows_the_attachment(page: Page, show: Show) -> None:
     holder = page.locator("#place [data-node]:has([data-plugged]) header b")
-    holders = {"why/do": [], "why/after": ["worker-1"], "release/after": ["worker-2"], "return/do": []}
+    holders = {
+        "why/do": [],
+        "why/after": ["worker-1"],
+        "release/after": ["worker-2"],
+        "return/do": [],
+    }
     for position, names in holders.items():
         show(position)
         expect(holder).to_have_text(names)
-    expect(page.locator("#place [data-node=worker-1]")).to_contain_text("node.kubernetes.io/out-of-service")
+    expect(page.locator("#place [data-node=worker-1]")).to_contain_text(
+        "node.kubernetes.io/out-of-service"
+    )
     expect(page.locator("#place [data-phase=pend]")).to_be_in_viewport()
 
 

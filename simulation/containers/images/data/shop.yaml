@@ -15,3 +15,6 @@
 - {name: shop.local/v2/cart, extends: shop.local/v2/web, tags: *tags, startup_time: 2s, server: shop-backend}
 - {name: shop.local/v2/pay, extends: shop.local/v2/web, tags: *tags, startup_time: 3s, server: shop-backend}
 - {name: shop.local/v2/booking, extends: shop.local/v2/cart, tags: *tags, stop_time: 0s}
+
+# The log collector in the lesson on DaemonSets. It listens on no port.
+- {name: shop.local/v2/logs, tags: "2.0", size: 20Mi, startup_time: 500ms}
