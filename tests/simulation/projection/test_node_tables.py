@@ -1,6 +1,7 @@
 """The tables behind the `placement` and `drain` figures."""
 
 from simulation.kernel.units import SECOND
+from simulation.lab import commands
 from simulation.projection.subjects import drain, placement
 from tests.support.engine.blog import run
 from tests.support.engine.terminals import a_lab, typed
@@ -60,3 +61,12 @@ def test_a_drain_that_a_budget_blocks_counts_its_refusals():
     assert (budget["healthy"], budget["required"], budget["allowed"]) == (1, 1, 0)
     assert [key.split("-")[0] for key in budget["pods"]] == ["default/pay"]
     assert (command["nodes"], command["state"], command["refusals"]) == (["worker-3"], "failed", 3)
+
+
+def test_a_drain_that_gave_up_does_not_hide_one_that_still_runs():
+    lab = a_lab()
+    run(lab, "kubectl create pdb pay --selector=app=pay --min-available=1")
+    line = "kubectl drain worker-3 --ignore-daemonsets --force"
+    lab.submit(commands.parse({"do": "kubectl", "argv": line.split()}), "endless", "tester")
+    typed(lab, f"{line} --timeout=6s")
+    assert drain.read(lab.world)["command"]["state"] == "running"

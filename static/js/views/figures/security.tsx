@@ -2,7 +2,6 @@
 
 import type { VNode } from "preact";
 import { appColor } from "../../cluster/color.ts";
-import { wrappable } from "../../cluster/labels.tsx";
 import type { Rows } from "../../core/rows.ts";
 import { t } from "../../words.js";
 import { Attempt } from "./kit/attempt.tsx";
@@ -164,11 +163,25 @@ function Admission({ deployment }: { deployment: string }): VNode {
         <Title name="Pod Security">{isRejected && <Note level="bad">{t("rejects its new pods")}</Note>}</Title>
         <code>
           {/* A namespace without the label is privileged too. */}
-          {level !== "privileged" && wrappable(`${ENFORCE_LABEL}=`)}
+          {level !== "privileged" &&
+            `${ENFORCE_LABEL}=`.split(/(?<=\/)/).map((part) => (
+              <>
+                {part}
+                <wbr />
+              </>
+            ))}
           <b>{level}</b>
         </code>
-        {explains && isRejected && <Note>{violations.join(" · ")}</Note>}
       </Card>
+      {explains && isRejected && (
+        <Row class={styles.violations}>
+          {violations.map((each) => (
+            <Chip key={each} level="bad">
+              {each}
+            </Chip>
+          ))}
+        </Row>
+      )}
     </div>
   );
 }
