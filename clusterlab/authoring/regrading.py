@@ -27,7 +27,11 @@ def regradable() -> QuerySet[AttemptTask]:
 def has_old_checks(row: AttemptTask) -> bool:
     """Return whether a row's task has been given other checks since the row was graded."""
     current = find_task(row.name, row.task.seed, row.task.variables)
-    return current is not None and current.definition.checks != row.task.definition.checks
+    return current is not None and _criteria(current) != _criteria(row.task)
+
+
+def _criteria(task: Task) -> dict[str, object]:
+    return {name: getattr(task.definition, name) for name in ("checks", "cycle", "healthy")}
 
 
 def grade_again(row: AttemptTask) -> tuple[Task, Grade]:
@@ -51,7 +55,7 @@ def save(row: AttemptTask, task: Task, result: Grade) -> None:
         points=result.points,
         max_points=task.points,
         status=GRADED,
-        is_regraded=row.is_regraded or task.definition.checks != row.task.definition.checks,
+        is_regraded=row.is_regraded or _criteria(task) != _criteria(row.task),
         # A worker may be retrying this task with the old checks.
         revision=F("revision") + 1,
         grade_at=None,
@@ -75,7 +79,7 @@ def _with_checks(task: Task, current: Task) -> Task:
         language: replace(text, checks=current.texts[language].checks)
         for language, text in task.texts.items()
     }
-    definition = replace(task.definition, checks=checks)
+    definition = replace(task.definition, **_criteria(current))
     if is_authored(task.name):
         # "Survives a failure" keeps its app there.
         definition = replace(definition, chaos=current.definition.chaos)

@@ -112,7 +112,9 @@ def _read_desired_state(sandbox: Runner) -> dict[str, object]:
 def _passes_all(task: Task, start: Snapshot, final: Snapshot) -> bool:
     """Stop at the first failure, because a failing check is the slowest. A requirement is the likeliest to fail."""
     for name, check in sorted(task.definition.checks.items(), key=lambda pair: pair[1].points):
-        alone = replace(task, definition=replace(task.definition, checks={name: check}))
+        alone = replace(
+            task, definition=replace(task.definition, checks={name: check}, healthy=None)
+        )
         if not grade(alone, start, final).checks[name].passed:
             return False
-    return True
+    return not task.definition.healthy or grade(task, start, final).has_passed

@@ -84,6 +84,8 @@ class Incident(Record):
     """More names; the seed takes one value for each."""
     holds: Span = 15 * SECOND
     """The goal must stay true for so long."""
+    healthy: list[str] = msgspec.field(default_factory=lambda: ["web", "cart", "pay", "db?"])
+    """The apps that have to stay healthy after the fix, as in a task."""
     earned: list[str] = []
     """Terms that no lesson explains and this incident does."""
     lesson: str = ""
@@ -128,6 +130,12 @@ def lesson_of(folder: Path) -> str:
     """Return the lesson that a kind of incident practices, or "" if it has none."""
     found = _definition(folder)
     return found.lesson if isinstance(found, Incident) else ""
+
+
+def apps_of(folder: Path) -> list[str]:
+    """Return the apps that have to stay healthy in a kind of incident."""
+    found = _definition(folder)
+    return found.healthy if isinstance(found, Incident) else []
 
 
 @cached_loader

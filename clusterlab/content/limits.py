@@ -36,6 +36,9 @@ ID_LETTERS_MAX = 50
 TASK_CHECKS_MAX = 6
 """Checks in a task. Each one costs a copy of the lab whenever the task is graded."""
 
+HEALTHY_APPS_MAX = 20
+"""Apps that a task lists under `healthy`. Each one is read up to 90 times in a grade."""
+
 PICKED_CHECKS_MAX = TASK_CHECKS_MAX - 1
 """Checks that an instructor picks for a task from a lab. ClusterLab adds one more."""
 

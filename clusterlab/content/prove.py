@@ -19,7 +19,8 @@ from clusterlab.content.lessons import archive, hands_on, lint, proof, registry,
 from clusterlab.content.lessons.loader import COURSE, Lesson
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.problems import InvalidContent, Problem
-from clusterlab.content.tasks.proof import prove_task
+from clusterlab.content.tasks.incident import build_task
+from clusterlab.content.tasks.proof import prove_task, try_harms
 from clusterlab.content.tasks.registry import TASKS_DIR, task_folders
 from simulation.lab.lab import Lab
 
@@ -107,7 +108,9 @@ def _play_main_path(edition: Lesson) -> list[Problem]:
     return played.problems + solve_challenge(edition)
 
 
-def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
+def prove_incident(
+    folder: Path, say: Say, seeds: int = 100, tries_harms: bool = False
+) -> list[Problem]:
     """Prove what the first seeds make of an incident: each case once, in two labs."""
     problems: list[Problem] = []
     cases: set[bytes] = set()
@@ -126,6 +129,9 @@ def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
             played = proof.Playthrough(lesson, number)
             played.play()
             problems += played.problems
+    if tries_harms and not problems:
+        harms = try_harms(build_task(folder, folder.name, 1))
+        problems = [Problem(f"{folder.name}/{INCIDENT_FILE}", 0, text) for text in harms]
     if not problems:
         say(f"  {seeds} seeds, {len(cases)} cases: each one stays broken until a solution fixes it")
     return sorted(set(problems))
@@ -164,7 +170,7 @@ def report(arguments: list[str], say: Say = print, seeds: int = 0) -> bool:
         if (folder / TASK_FILE).is_file():
             found[folder] = prove_task(folder, say, seeds)
         elif (folder / INCIDENT_FILE).is_file():
-            found[folder] = prove_incident(folder, say)
+            found[folder] = prove_incident(folder, say, tries_harms=True)
         else:
             found[folder] = prove(folder, say)
     wrong = [problem for problems in found.values() for problem in problems]

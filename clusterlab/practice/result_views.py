@@ -138,7 +138,10 @@ def task_card(entry: AttemptTask) -> dict[str, Any]:
         "checks": checks,
         "cost": entry.status == GRADED and describe_cost(task, entry.grade),
         "is_survival": bool(task.definition.survival),
-        "is_zeroed": any(each["passed"] is False and not each["points"] for each in checks),
+        "is_zeroed": any(
+            each["passed"] is False and not (each["points"] or "is_shared" in each)
+            for each in checks
+        ),
         "commands": [each | {"at": _clock(each["at"])} for each in entry.commands],
         "solution": solution,
         "files": _solution_files(task, solution),

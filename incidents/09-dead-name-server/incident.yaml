@@ -6,6 +6,7 @@ cases:
 breaks: ["kubectl -n kube-system scale deployment coredns --replicas=0"]
 shows: curl("{sender}", "http://{app}").exists(each, each == "")
 goal: '!curl("{sender}", "http://{app}").exists(each, each == "")'
+healthy: [kube-system/coredns, web, cart, pay]
 solution: ["kubectl -n kube-system scale deployment coredns --replicas=2"]
 also:
   - - >-

@@ -10,6 +10,7 @@ choices:
   replicas: ["2", "3"]
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   init:
     points: 2

@@ -10,6 +10,7 @@ choices:
   port: ["8080", "3000", "5000"]
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   pods:
     points: 2
@@ -21,6 +22,7 @@ checks:
       request("http://{app}", "{ns}/new-frontend").code == 200
       && request("http://{app}", "{ns}/neighbor").code == 0
       && request("http://{app}:9090", "{ns}/neighbor").code == 0
+      && objects("Pod", "{key}!=frontend,app!={app}", "{ns}").all(p, request("http://{app}", "{ns}/" + p.metadata.name).code == 0)
     within: 15s
     holds: 5s
     near:
@@ -35,6 +37,8 @@ checks:
     expect: >-
       request("http://{app}", "{ns}/new-frontend").code == 200
       && ["staging", "elsewhere"].all(n, request("http://{app}.{ns}", n + "/new-frontend").code == 0)
+      && objects("Pod", "", "").all(p, p.metadata["namespace"] == "{ns}" || has(p.spec.hostNetwork)
+      || request("http://" + object("Service", "{ns}/{app}").spec.clusterIP, p.metadata["namespace"] + "/" + p.metadata.name).code == 0)
     within: 15s
     holds: 5s
     near:

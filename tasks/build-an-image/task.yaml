@@ -11,6 +11,7 @@ choices:
 files: [Dockerfile, app.py, requirements.txt]
 setup:
   - kubectl create namespace {ns}
+healthy: ["{ns}/{app}"]
 checks:
   image:
     points: 3

@@ -12,6 +12,7 @@ cases:
 setup:
   - kubectl create namespace {ns}
 files: [example.yaml]
+healthy: []
 checks:
   registered:
     points: 2

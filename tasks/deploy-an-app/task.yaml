@@ -10,6 +10,7 @@ choices:
   replicas: ["2", "3", "4"]
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   running:
     points: 2

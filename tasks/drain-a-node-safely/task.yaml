@@ -17,6 +17,7 @@ setup:
   - kubectl apply -f setup.yaml
   - kubectl -n {ns} rollout status deployment {app}
   - kubectl uncordon -l 'kubernetes.io/hostname!={node}'
+healthy: ["{ns}/{app}"]
 checks:
   drained:
     points: 3

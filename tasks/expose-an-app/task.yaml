@@ -11,6 +11,7 @@ choices:
   replicas: ["2", "3"]
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   inside:
     points: 2

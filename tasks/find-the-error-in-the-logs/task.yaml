@@ -17,6 +17,7 @@ setup:
   - sed -e s/APP/{app}/ -e s/{variable}/{typo}/ app.yaml | kubectl apply -f -
   - sed s/APP/posters/ app.yaml | kubectl apply -f -
 shows: pods("{ns}/{app}").exists(p, p.restarts >= 3 && p.status == "CrashLoopBackOff")
+healthy: ["{ns}/{app}"]
 checks:
   container:
     points: 1

@@ -15,6 +15,7 @@ cases:
 setup:
   - kubectl apply -f setup.yaml
 shows: deployment("{ns}/cache").ready == 1
+healthy: ["{ns}/{app}"]
 checks:
   running:
     points: 3

@@ -37,6 +37,7 @@ setup:
   - wait 65s
   - kubectl -n {ns} patch cronjob {job} -p '{"spec":{timing}}'
 shows: objects("Pod", "", "{ns}").size() == 1 && seconds() >= 100
+healthy: []
 checks:
   schedule:
     points: 2

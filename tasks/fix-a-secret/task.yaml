@@ -19,6 +19,7 @@ setup:
   - kubectl -n {ns} create secret generic {app}-db --from-literal={key}={app} --from-file=password=password.txt
   - rm password.txt
 shows: deployment("data/postgres").ready == 1 && pods("{ns}/{app}").exists(p, p.status == "CreateContainerConfigError")
+healthy: ["{ns}/{app}"]
 checks:
   starts:
     points: 2

@@ -15,6 +15,7 @@ cases:
   - {cause: tier-label, selector: "{app: {app}, tier: api}"}
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   endpoints:
     points: 2

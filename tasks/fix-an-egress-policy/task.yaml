@@ -30,6 +30,7 @@ cases:
       {podSelector: {matchLabels: {app: {api}}}}], ports: [{port: 8080}]}
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}", "{remote}/{api}"]
 checks:
   dns:
     points: 3

@@ -13,6 +13,7 @@ cases:
 setup:
   - kubectl apply -f setup.yaml
 shows: pods("{ns}/{app}").filter(p, p.restarts >= 1).size() == 2
+healthy: ["{ns}/{app}"]
 checks:
   startup:
     points: 3

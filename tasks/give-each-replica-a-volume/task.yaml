@@ -14,6 +14,7 @@ cases:
   - {replicas: "3", last: "2", more: "4", ordinals: "0, 1, 2"}
 setup:
   - kubectl create namespace {ns}
+healthy: ["{ns}/{app}"]
 checks:
   replicas:
     points: 1

@@ -12,6 +12,7 @@ setup:
   - kubectl apply -f setup.yaml
   - kubectl -n {ns} create deployment {app} --image=nginx:1.27
   - kubectl -n {ns} create deployment payments --image=nginx:1.27
+healthy: ["{tools}/{bot}", "{ns}/{app}"]
 checks:
   identity:
     points: 2

@@ -9,6 +9,7 @@ choices:
   gid: ["3000", "4500", "6100"]
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   user:
     points: 2

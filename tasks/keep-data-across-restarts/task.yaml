@@ -12,6 +12,7 @@ cases:
   - {size: 2Gi, mebibytes: 2048Mi, bytes: "2147483648"}
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   claim:
     points: 1

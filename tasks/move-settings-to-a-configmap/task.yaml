@@ -10,6 +10,7 @@ choices:
   size: ["20", "25", "40", "75"]
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   configmap:
     points: 1

@@ -20,6 +20,7 @@ setup:
   - kubectl -n intranet create deployment {other} --image=nginx:1.27 --replicas=2
   - kubectl -n intranet rollout status deployment {other}
   - kubectl uncordon worker-1 worker-2 worker-3 worker-4
+healthy: ["{ns}/{app}", "intranet/{other}"]
 checks:
   reserved:
     points: 2

@@ -56,6 +56,7 @@ setup:
   - "{more}"
   - wait 15s
 shows: deployment("{ns}/{app}").updated == 1
+healthy: ["{ns}/{app}"]
 checks:
   complete:
     points: 1

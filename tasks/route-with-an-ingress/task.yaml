@@ -14,6 +14,7 @@ setup:
   - sed -e s/APP/{site}/ -e s/PORT/80/ app.yaml | kubectl apply -f -
   - sed -e s/APP/{api}/ -e s/PORT/{port}/ app.yaml | kubectl apply -f -
   - sed -e s/APP/monitor/ -e s/PORT/8081/ app.yaml | kubectl apply -f -
+healthy: ["{ns}/{api}", "{ns}/{site}", "{ns}/monitor"]
 checks:
   api:
     points: 2

@@ -11,6 +11,7 @@ choices:
   retries: ["1", "2", "4"]
 setup:
   - kubectl create namespace {ns}
+healthy: []
 checks:
   completed:
     points: 2

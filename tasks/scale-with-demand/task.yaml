@@ -11,6 +11,7 @@ choices:
   most: ["5", "6"]
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   requests:
     points: 1

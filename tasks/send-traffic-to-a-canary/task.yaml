@@ -11,6 +11,7 @@ cases:
   - {total: "8", percent: "25", stable: "6", canary: "2"}
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}-canary", "{ns}/{app}-stable"]
 checks:
   canary:
     points: 1

@@ -29,6 +29,7 @@ setup:
   - kubectl apply -f setup.yaml
   - wait 30s
 shows: pods("{ns}/{app}").size() == {replicas}
+healthy: ["{ns}/{app}"]
 checks:
   ready:
     points: 2

@@ -16,6 +16,7 @@ chaos:
   before:
     - load 95/s http://shop.local/
     - wait 7m
+healthy: [web]
 checks:
   node: {points: 2, survives: [node]}
   traffic: {points: 2, survives: [traffic]}

@@ -16,6 +16,7 @@ chaos:
   before:
     - load 70/s http://shop.local/
     - wait 7m
+healthy: [web]
 checks:
   traffic: {points: 8, survives: [traffic]}
   budget:

@@ -12,6 +12,7 @@ cases:
 # The app is in the default namespace, because that's where `power-off pod/NAME` looks.
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{app}"]
 checks:
   serving:
     points: 2

@@ -16,6 +16,7 @@ chaos:
   before:
     - load 50/s http://shop.local/
     - wait 7m
+healthy: [checkout]
 checks:
   rollout: {points: 6, survives: [rollout]}
   budget:

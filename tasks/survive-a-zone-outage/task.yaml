@@ -17,6 +17,7 @@ chaos:
     - load 250/s http://shop.local/
     - kubectl rollout restart deployment/web
     - wait 7m
+healthy: [web]
 checks:
   zone: {points: 6, survives: [zone]}
   budget:

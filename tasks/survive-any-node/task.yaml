@@ -18,6 +18,7 @@ chaos:
     - load 40/s http://shop.local/
     - load 20/s http://shop.local/pay
     - wait 7m
+healthy: [web, pay]
 checks:
   node: {points: 4, survives: [node]}
   budget:

@@ -21,6 +21,7 @@ chaos:
     - wait 7m
     - kubectl rollout restart deployment/pay
     - wait 5s
+healthy: [pay]
 checks:
   zone: {points: 8, survives: [zone]}
   budget:

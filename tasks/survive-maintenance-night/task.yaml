@@ -16,6 +16,7 @@ chaos:
   before:
     - load 50/s http://shop.local/
     - wait 7m
+healthy: [search]
 checks:
   drain: {points: 6, survives: [drain]}
   budget:

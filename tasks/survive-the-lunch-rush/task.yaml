@@ -19,6 +19,7 @@ chaos:
     - load 100/s http://shop.local/cart
     - kubectl delete pods -l app
     - wait 7m
+healthy: [web, cart]
 checks:
   node: {points: 4, survives: [node]}
   budget:

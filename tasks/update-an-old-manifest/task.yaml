@@ -13,6 +13,7 @@ choices:
 files: [app.yaml]
 setup:
   - kubectl create namespace {ns}
+healthy: ["{ns}/{app}"]
 checks:
   deployment:
     points: 2

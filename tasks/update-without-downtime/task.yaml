@@ -11,6 +11,7 @@ choices:
   deadline: ["90", "120"]
 setup:
   - kubectl apply -f setup.yaml
+healthy: ["{ns}/{app}"]
 checks:
   good-release:
     points: 3

@@ -57,6 +57,7 @@ setup:
       ports:
         - port: 80
     EOF
+healthy: ["{stage}/{app}"]
 checks:
   overlay:
     points: 3

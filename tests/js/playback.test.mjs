@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { signal } from "@preact/signals";
+
 import { challengePicture } from "../../static/js/pages/lesson/challenge/picture.ts";
 import { Playback } from "../../static/js/pages/lesson/challenge/playback.ts";
 import { fakeBrowser } from "./fake-browser.mjs";
@@ -14,7 +16,7 @@ async function startTest(context, results, played, { isMotionReduced = false, re
   const { advance } = fakeBrowser(context);
   Object.assign(globalThis, { matchMedia: () => ({ matches: isMotionReduced }), fetch: async () => ({ json: async () => recording }) });
   const checks = Object.entries(results).map(([id, passed]) => ({ id, passed }));
-  const challenge = { tests: 0, checks, played, staged: played, graded };
+  const challenge = { tests: 0, checks, played, staged: played, graded, passed: checks.every(({ passed }) => passed), final_scene: "a" };
   const playback = new Playback({ challenge, run: { state: {}, phase: { slowdown } }, act: async () => ({}), waitForJob: () => job.then(() => (challenge.tests += 1)) });
   playback.test();
   await flushPromises();
@@ -38,7 +40,21 @@ test("each goal is ticked after its check has played, and a long test still ends
   const { playback, watch } = await startTest(context, { a: true, b: true, c: true, d: true }, ["a", "b", "c", "d"]);
 
   assert.deepEqual(await watch(14_500), ["a: ", "a: a", "b: a", "b: a b", "c: a b", "c: a b c", "d: a b c", "d: a b c d", ": a b c d"]);
-  assert.equal(playback.replay, null);
+  assert.equal(playback.replay.index, 149);
+});
+
+test("a pass shows the judged state until the live shop's page works too", async (context) => {
+  const { playback, watch } = await startTest(context, { a: true }, ["a"]);
+  const routes = signal({ shop: { failed: { refused: 1_000 } } });
+  playback.player.lab = { store: { table: () => routes.value } };
+  playback.player.challenge.view = { figures: ["startup web", "browser http://shop.local/"] };
+  const shown = () => challengePicture({ ...playback.player, playback }).figures;
+
+  await watch(14_500);
+  assert.deepEqual(shown(), ["startup web"]);
+
+  routes.value = { shop: { failed: {} } };
+  assert.deepEqual(shown(), ["browser http://shop.local/"]);
 });
 
 test("a check plays while the others are still being graded", async (context) => {
@@ -75,10 +91,10 @@ test("skipping goes to the end of the check that failed", async (context) => {
   assert.equal(playback.replay.index, 149);
 });
 
-test("a failure in which nothing happens is shown beside the learner's own lab", async (context) => {
+test("a failure in which nothing happens is shown beside the state that was judged", async (context) => {
   const { watch } = await startTest(context, { a: true, budget: false }, ["a"]);
 
-  assert.deepEqual(await watch(14_500), ["a: ", "a: a", ": a budget"]);
+  assert.deepEqual(await watch(14_500), ["a: ", "a: a", "budget: a budget"]);
 });
 
 test("changing the lab ends the test for good", async (context) => {

@@ -3,9 +3,10 @@
 from django.utils.translation import get_language
 
 from clusterlab.classroom.models import Member
+from clusterlab.content.challenges import verdict
 from clusterlab.content.challenges.loader import fill
 from clusterlab.content.lessons.registry import Lesson, all_lessons
-from clusterlab.content.tasks.grader import record_check
+from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import HEAVY
 from clusterlab.lessons.models import Run
@@ -30,13 +31,14 @@ def describe(run: Run) -> dict[str, object]:
     task = challenge.get_task(run, lesson)
     step = next(each for each in lesson.structure.steps if each.challenge)
     view = fill(lesson.structure.view_of(step), task)
-    played, texts = challenge.played_checks(task, grade), task.texts[get_language()].checks
+    played = challenge.played_checks(task, grade)
+    texts = {each["id"]: each["expected"] for each in describe_checks(task, grade, get_language())}
     figures = [each.strip() for row in view.figures for each in row.split("|")]
     return {
         # A web page needs a live lab.
         "figures": [each for each in figures if not each.startswith("browser ")],
         "checks": [
-            {"id": id, "text": texts[id].text[0], "passed": each.passed, "is_played": id in played}
+            {"id": id, "text": texts[id], "passed": each.passed, "is_played": id in played}
             for id, each in grade.checks.items()
             if id in texts
         ],
@@ -50,4 +52,4 @@ def record(run_id: int, check: str, name: str) -> None:
     tested = challenge.get_attempt(run).tested
     if name == challenge.recording_name(tested, check):
         task = challenge.get_task(run, _edition(run))
-        recordings.save(name, record_check(task, check, forks.load_pin(*tested)))
+        recordings.save(name, verdict.record(task, check, forks.load_pin(*tested)))

@@ -16,13 +16,15 @@ from clusterlab.content.tasks.proof import (
     seeds_for_cases,
     try_commands,
 )
+from clusterlab.content.tasks.schema import Definition
 
 
 def prove_challenge(
-    lesson: Lesson, say: Callable[[str], None], seeds: Sequence[int] = ()
+    lesson: Lesson, say: Callable[[str], None], seeds: Sequence[int] = (), is_quick: bool = False
 ) -> list[Problem]:
     """Test some variants of a lesson's challenge. By default, test one for each of its cases.
 
+    Only the first case gets harms, and a later test of every trial. `is_quick` keeps both to its main solution.
     Raise InvalidContent if the challenge can't be opened.
     """
     if lesson.structure.challenge_step is None:
@@ -34,11 +36,16 @@ def prove_challenge(
         reader.wrong("A challenge needs a second solution. Add one under also.", "also")
     if lesson.source == COURSE and not definition.result:
         reader.wrong("A built-in challenge ends with a before and after. Add a result.")
-    for seed in seeds or seeds_for_cases(folder):
+    cases = seeds_for_cases(folder)
+    for seed in seeds or cases:
         task, grades = loader.load_challenge(lesson, seed), dict[Place, Grade]()
         results = ResultCheck(task)
         mistakes = list(find_mistakes(task, grades, grader=results.grade))
-        for place, text in mistakes or results.find_mistakes():
+        mistakes = mistakes or list(results.find_mistakes())
+        if not mistakes:
+            mistakes += results.find_luck(list(grades), is_quick or seed != cases[0])
+            mistakes += results.find_harms(is_quick) if seed == cases[0] else ()
+        for place, text in mistakes:
             reader.wrong(f"{text} (seed {seed})", *place)
         if not grades:
             raise InvalidContent(loader.relative_to_lesson(lesson, reader.problems))
@@ -52,10 +59,17 @@ def prove_challenge(
         f"  challenge    doing nothing fails, {len(definition.also) + 1} solutions pass, and "
         f"{len(feedback - {()})} wrong ones get different feedback"
     )
+    _report_verdict(lesson, definition, say)
+    return []
+
+
+def _report_verdict(lesson: Lesson, definition: Definition, say: Callable[[str], None]) -> None:
+    if lesson.source == COURSE and definition.healthy is not None:
+        harms = ", and no harmful change passes" if definition.healthy else ""
+        say(f"  verdict      it's the same a minute later{harms}")
     if definition.result:
         best = ", and one reaches the best known cost" if definition.tradeoff else ""
         say(f"  result       every solution improves it{best}")
-    return []
 
 
 def solve_challenge(lesson: Lesson) -> list[Problem]:

@@ -1,6 +1,6 @@
 """A challenge's result: the same measure, taken on the untouched lab and on the learner's lab.
 
-A result never affects a grade. A lab that can't be measured has no result.
+A lab that can't be measured has no result.
 """
 
 from contextlib import suppress
@@ -11,6 +11,8 @@ from clusterlab.content.tasks.grader import open_for_check, play_check, settle_l
 from clusterlab.content.tasks.schema import Check, Measure, Task
 from simulation.kernel.records import Record
 from simulation.lab.conditions.expressions import ExpressionError
+from simulation.projection.topics import TOPICS
+from simulation.scenarios.recording import Recorder, Recording
 from simulation.scenarios.runner import Runner, Snapshot, TooMuchWork
 
 
@@ -25,13 +27,15 @@ class Score(Record):
 class Meter:
     """Measures one lab. Pass `read` to the grader as `on_played`, so that no check has to be played twice."""
 
-    def __init__(self, task: Task, lab: Snapshot) -> None:
-        self._task, self._lab = task, lab
+    def __init__(self, task: Task, lab: Snapshot, is_recorded: bool = False) -> None:
+        self.task, self.lab, self._is_recorded = task, lab, is_recorded
+        self.recording: Recording | None = None
+        """The first and the last frame of the result's measurement, if the meter had to play it."""
         self._readings: dict[tuple[str, str], int | None] = {}
 
     def read(self, check: str, sandbox: Runner) -> None:
         """Take the readings that belong to a check whose commands have just finished."""
-        for each in (self._task.definition.result, self._task.definition.tradeoff):
+        for each in (self.task.definition.result, self.task.definition.tradeoff):
             if each and check in each.checks:
                 self._readings[check, each.measure] = _evaluate(sandbox, each.measure)
 
@@ -43,7 +47,7 @@ class Meter:
         for name in measure.checks:
             value = self._readings.get((name, measure.measure))
             if value is None:
-                value = self._play(self._task.definition.checks[name], measure)
+                value = self._play(self.task.definition.checks[name], measure)
             if value is None:
                 return None
             total += value
@@ -51,21 +55,25 @@ class Meter:
 
     def score(self, before: int | None) -> Score | None:
         """Return the lab's result. `before` is the untouched lab's value."""
-        result, tradeoff = self._task.definition.result, self._task.definition.tradeoff
+        result, tradeoff = self.task.definition.result, self.task.definition.tradeoff
         if result is None or before is None or (after := self.measure(result)) is None:
             return None
         return Score(before, after, self.measure(tradeoff) if tradeoff else None)
 
     @cached_property
     def _settled(self) -> Snapshot:
-        return Snapshot.temporary(settle_lab(self._task, self._lab).lab)
+        return Snapshot.temporary(settle_lab(self.task, self.lab).lab)
 
     def _play(self, check: Check, measure: Measure) -> int | None:
         with suppress(ExpressionError, TooMuchWork):
-            sandbox = open_for_check(self._task, check, self._settled)
+            sandbox = open_for_check(self.task, check, self._settled)
+            is_recorded = self._is_recorded and measure is self.task.definition.result
+            recorder = Recorder(sandbox.lab, TOPICS, ()) if is_recorded else None
             if play_check(sandbox, check) and (
                 not measure.until or sandbox.wait_for(measure.until, measure.within)
             ):
+                if recorder:
+                    self.recording = recorder.finish()
                 return _evaluate(sandbox, measure.measure)
         return None
 

@@ -11,12 +11,14 @@ from clusterlab.content.tasks.schema import (
     CPU,
     MISPLACED,
     MISSING,
+    NO_WORSE,
     STILL_WORKS,
     STUCK_ROLLOUT,
     Budget,
     Check,
     Task,
 )
+from clusterlab.content.tasks.shared_text import FINDINGS, GOALS
 from clusterlab.content.texts import Section, Text
 from simulation.chaos.sentences import LESSONS
 from simulation.chaos.wording import Wording
@@ -37,10 +39,12 @@ STATUS_CODE = re.compile(r"\brequest\(.*\)\.code\)?$")
 
 def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict[str, Any]]:
     """Return a task's checks in order. `passed` and `found` are None until the task has been graded."""
-    described = []
+    described: list[dict[str, Any]] = []
     for name, check in task.definition.checks.items():
         section = task.texts[language].checks[name]
         result = grade.checks.get(name) if grade else None
+        is_after_failure = any(each["passed"] is False for each in described)
+        is_untested = result is None or (is_after_failure and result.found in check.untested)
         with override(language):
             found = result and _explain(name, check, section, result)
         described.append(
@@ -48,7 +52,7 @@ def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict
                 "id": name,
                 "points": check.points,
                 "expected": section.text[0],
-                "passed": result and result.passed,
+                "passed": None if is_untested else result and result.passed,
                 "found": found,
             }
         )
@@ -57,7 +61,25 @@ def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict
         if result and result.defeat:
             lesson = next((LESSONS[each.key] for each in result.defeat if each.key in LESSONS), "")
             described[-1] |= {"failure": result.failure or "", "lesson": lesson}
+    for name, result in grade.checks.items() if grade else ():
+        if name in GOALS and name not in task.definition.checks:
+            described.append(_describe_shared(task, name, result, language))
     return described
+
+
+def _describe_shared(task: Task, name: str, result: CheckResult, language: str) -> dict[str, Any]:
+    with override(language):
+        goal, found = gettext(GOALS[name]), _fill_sentence(FINDINGS[result.found], result.values)
+    if name == NO_WORSE and (measure := task.texts[language].result):
+        found = [*measure.parts["label"].text[0], ["text", ": "], *found]
+    return {
+        "id": name,
+        "points": 0,
+        "is_shared": True,
+        "expected": [["text", goal]],
+        "passed": False,
+        "found": found,
+    }
 
 
 def describe_cost(task: Task, grade: Grade | None) -> dict[str, str] | None:
@@ -115,13 +137,17 @@ def _explain(check_name: str, check: Check, section: Section, result: CheckResul
     own, mistake = _fill(section.parts.get(result.found, section).text[0], values), result.mistake
     if mistake is None:
         return own
+    text = _fill_sentence(MISTAKES[mistake.key], mistake.values)
+    return text if mistake.is_certain else [*text, ["text", " "], *own]
+
+
+def _fill_sentence(sentence: str, values: dict[str, str]) -> Text:
     # Every second part is the name of a value.
-    parts = re.split(r"{(\w+)}", gettext(MISTAKES[mistake.key]))
-    text: Text = [
-        ["text" if part == "kind" else "code", mistake.values[part]] if n % 2 else ["text", part]
+    parts = re.split(r"{(\w+)}", gettext(sentence))
+    return [
+        ["text" if part == "kind" else "code", values[part]] if n % 2 else ["text", part]
         for n, part in enumerate(parts)
     ]
-    return text if mistake.is_certain else [*text, ["text", " "], *own]
 
 
 def _explain_defeat(reasons: list[Reason]) -> Text:

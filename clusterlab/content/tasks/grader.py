@@ -13,8 +13,9 @@ from msgspec.structs import replace
 
 from clusterlab.content import limits
 from clusterlab.content.tasks.diagnosis import Diagnosis, Mistake
+from clusterlab.content.tasks.health import find_trouble
 from clusterlab.content.tasks.sandbox import open_sandbox
-from clusterlab.content.tasks.schema import COST, FOUND, ChaosSetup, Check, Task
+from clusterlab.content.tasks.schema import COST, FOUND, STAYS_HEALTHY, ChaosSetup, Check, Task
 from clusterlab.content.tasks.survival import Survival, measure_cost, rules_for, rules_of
 from simulation.chaos.trial import record_failure
 from simulation.kernel.reasons import Reason
@@ -53,7 +54,7 @@ class Grade(Record):
     """The outcome of a task."""
 
     points: int
-    """The sum of the passed checks, or 0 if a requirement failed."""
+    """The sum of the passed checks, or 0 if a requirement failed. A failed shared check costs one point."""
     checks: dict[str, CheckResult]
 
     @property
@@ -98,7 +99,20 @@ def grade(
         on_graded(name, result)
     is_valid = all(results[name].passed for name, check in checks.items() if not check.points)
     points = sum(check.points for name, check in checks.items() if results[name].passed)
-    return Grade(points if is_valid else 0, results)
+    graded = Grade(points if is_valid else 0, results)
+    if not (graded.has_passed and task.definition.healthy):
+        return graded
+    progress()
+    trouble = find_trouble(open_sandbox(settled, {}).lab, task.definition.healthy, start)
+    if trouble is None:
+        return graded
+    result = CheckResult(False, trouble.key, {"app": trouble.app, "status": trouble.status})
+    return withhold_pass(graded, STAYS_HEALTHY, result)
+
+
+def withhold_pass(graded: Grade, name: str, failure: CheckResult) -> Grade:
+    """Add a failed shared check to a grade that had full points."""
+    return Grade(graded.points - 1, graded.checks | {name: failure})
 
 
 def settle_lab(task: Task, final: Snapshot) -> Runner:
@@ -129,6 +143,14 @@ def record_check(task: Task, name: str, final: Snapshot) -> Recording:
         survival = Survival(rules_of(task.definition), final)
         if (defeat := survival.find_defeat(check)) and defeat.played:
             return record_failure(survival.prepared[0], *defeat.played, TOPICS)
+    return recorder.finish()
+
+
+def record_health(task: Task, final: Snapshot) -> Recording:
+    """Run the health check again, and return what happened in its lab."""
+    sandbox = open_sandbox(Snapshot.temporary(settle_lab(task, final).lab), {})
+    recorder = sandbox.record(TOPICS)
+    find_trouble(sandbox.lab, task.definition.healthy or [], final)
     return recorder.finish()
 
 

@@ -20,7 +20,11 @@ def incident_names() -> dict[str, Path]:
 
 def load_incident(name: str, seed: int) -> Task:
     """Return the variant of an incident for a seed, or raise InvalidContent."""
-    folder = incident_names()[name]
+    return build_task(incident_names()[name], name, seed)
+
+
+def build_task(folder: Path, name: str, seed: int) -> Task:
+    """Return the task for an incident's folder and a seed, or raise InvalidContent."""
     lesson = incidents.build_incident(folder, seed)
     call, repair = lesson.structure.steps[0].run, lesson.structure.steps[1].do
     assert call is not None
@@ -44,6 +48,7 @@ def load_incident(name: str, seed: int) -> Task:
         lab=lesson.structure.lab,
         setup=call.acts,
         shows=call.until,
+        healthy=incidents.apps_of(folder),
     )
     scenario = lesson_scenario(lesson, definition.lab)
     texts = {language: _text(words) for language, words in lesson.words.items()}

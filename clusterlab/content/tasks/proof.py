@@ -6,6 +6,7 @@ from pathlib import Path
 from clusterlab.content.files import Folder
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.grader import Grade, grade
+from clusterlab.content.tasks.harm_proof import find_passing_harms
 from clusterlab.content.tasks.loader import load_task, read_definition, task_name
 from clusterlab.content.tasks.registry import source_of
 from clusterlab.content.tasks.sandbox import SetupFailed, open_sandbox, prepare_lab
@@ -25,7 +26,9 @@ SEEDS_SEARCHED = 200
 """Enough seeds to find every case of a task."""
 
 
-def prove_task(folder: Path, say: Callable[[str], None], seeds: int = 0) -> list[Problem]:
+def prove_task(
+    folder: Path, say: Callable[[str], None], seeds: int = 0, tries_harms: bool = True
+) -> list[Problem]:
     """Test the first seeds of a task. By default, test one seed for each of its cases, and at least two."""
     say(f"\n{folder.name}")
     try:
@@ -36,7 +39,10 @@ def prove_task(folder: Path, say: Callable[[str], None], seeds: int = 0) -> list
         return mistakes.problems
     variants = {str(task.variables): task for task in reversed(tasks)}
     for task in reversed(variants.values()):
-        for place, text in find_mistakes(task):
+        wrong = list(find_mistakes(task))
+        if tries_harms and task is tasks[0] and not wrong:
+            wrong = [(("healthy",), text) for text in try_harms(task)]
+        for place, text in wrong:
             variables = ", ".join(f"{name}={value[:30]}" for name, value in task.variables.items())
             reader.wrong(f"{text} (seed {task.seed}: {variables})", *place)
         if reader.problems:
@@ -96,7 +102,8 @@ def find_mistakes(
         passed = [name for name in scored if result.checks[name].passed]
         # An untouched lab has to fail every check, and not merely a requirement.
         earned = passed if result.points or not lines else []
-        if set(earned) != set(filter(None, earns)):
+        is_withheld = len(result.checks) > len(definition.checks)
+        if set(earned) != set(filter(None, earns)) or is_withheld:
             wanted = ", ".join(filter(None, earns)) or "nothing"
             details = "".join(f"\n    {line}" for line in [*_outline(result), *errors])
             yield place, f"{subject} should earn {wanted}, but the result is:{details}\n   "
@@ -121,6 +128,18 @@ def _check_best_costs(task: Task, solved: list[Grade]) -> Iterator[tuple[Place, 
             if lowest != check.budget.best:
                 text = f"best is {check.budget.best}, but the cheapest solution costs {lowest}."
                 yield ("checks", name, "budget"), text
+
+
+def try_harms(task: Task) -> Iterator[str]:
+    """Describe each harmful change that still passes after one of a task's solutions."""
+    if not task.definition.healthy:
+        return
+    start, solved = open_task(task), []
+    for lines in (task.definition.solution, *task.definition.also):
+        sandbox = open_sandbox(start, task.files)
+        sandbox.run(lines)
+        solved.append(Snapshot.temporary(sandbox.lab))
+    yield from find_passing_harms(task, start, solved)
 
 
 def open_task(task: Task) -> Snapshot:

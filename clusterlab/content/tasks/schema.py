@@ -29,6 +29,8 @@ MISPLACED, MISSING, STUCK_ROLLOUT = "wrong-namespace", "no-such-object", "stuck-
 """The mistakes that the grader explains in any task (diagnosis.py)."""
 STILL_WORKS = "still-works"
 """The required check that ClusterLab adds to a task from a lab."""
+SHARED_CHECKS = STAYS_HEALTHY, NO_WORSE = "stays-healthy", "no-worse"
+"""The checks that `healthy` adds. A grade only has one of them if it failed."""
 UNITS = CPU, WORKERS = "cpu", "workers"
 COST = "cost"
 """The value that a check with a budget adds to its result."""
@@ -73,6 +75,8 @@ class Check(Record):
     budget: Budget | None = None
     before: list[str] = []
     """Commands that run first, and that the check's replay leaves out."""
+    untested: list[str] = []
+    """The near misses which mean that an earlier check's failure left this one nothing to test."""
 
     def uses_file(self, name: str) -> bool:
         """Return whether one of the check's commands names a file."""
@@ -161,6 +165,8 @@ class Definition(Record):
     tradeoff: Tradeoff | None = None
     cycle: Span = 0
     """The period of a timer that affects the checks, such as a heartbeat. They always start at the same point in it."""
+    healthy: list[str] | None = None
+    """The apps that have to stay healthy. Any list, even an empty one, turns on the shared checks."""
 
 
 class TaskText(Record):

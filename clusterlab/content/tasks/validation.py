@@ -15,6 +15,7 @@ from clusterlab.content.tasks.schema import (
     MEASURE_UNITS,
     REPAIR,
     RESULT_VALUES,
+    SHARED_CHECKS,
     TOPICS,
     UNITS,
     Check,
@@ -66,6 +67,7 @@ def validate_definition(
     for name, check in definition.checks.items():
         _check(reader, name, check)
     _result(reader, definition)
+    _healthy(reader, definition)
     reader.check_script(definition.setup, "setup")
     reader.check_script(definition.chaos.before, "chaos", "before")
     reader.check_script(definition.chaos.during, "chaos", "during")
@@ -94,6 +96,7 @@ def _check(reader: YamlReader, name: str, check: Check) -> None:
     if not (check.expect or check.unchanged or check.survives or check.budget):
         reader.wrong("This check tests nothing. Add expect, unchanged or survives.", "checks", name)
     reader.check_names(check.survives, KINDS, "checks", name, "survives")
+    reader.check_names(check.untested, check.near, "checks", name, "untested")
     if check.budget:
         reader.check_name(check.budget.unit, UNITS, "checks", name, "budget", "unit")
         if not 0 < check.budget.best <= check.budget.limit:
@@ -102,6 +105,19 @@ def _check(reader: YamlReader, name: str, check: Check) -> None:
         reader.wrong(f"Use 0 to {limits.CHECK_POINTS_MAX} points.", "checks", name, "points")
     reader.check_script(check.before, "checks", name, "before")
     reader.check_script(check.do, "checks", name, "do")
+
+
+def _healthy(reader: YamlReader, definition: Definition) -> None:
+    if definition.healthy is None:
+        return
+    if len(definition.healthy) > limits.HEALTHY_APPS_MAX:
+        reader.wrong(f"List at most {limits.HEALTHY_APPS_MAX} apps.", "healthy")
+    for place, app in enumerate(definition.healthy):
+        if not re.fullmatch(r"([\w.-]+/)?[\w.-]+\??", app):
+            reader.wrong(f'Invalid app "{app}". Write NAME or NAMESPACE/NAME.', "healthy", place)
+    for name in SHARED_CHECKS:
+        if name in definition.checks:
+            reader.wrong(f'healthy adds a check named "{name}". Rename yours.', "checks", name)
 
 
 def _measures(definition: Definition) -> dict[str, Measure]:

@@ -6,6 +6,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from clusterlab.content.challenges.loader import fill
+from clusterlab.content.challenges.verdict import final_scene
 from clusterlab.content.lessons import controls
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.subjects import names_in
@@ -59,12 +60,14 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "checks": describe_checks(task, attempt.grade, language),
         "staged": [name for name, check in task.definition.checks.items() if check.do],
         "played": challenge.played_checks(task, attempt.grade) if attempt.grade else [],
+        "final_scene": final_scene(task),
         "graded": run.job.get("graded", []),
         "result": _describe_result(task, attempt, language),
         "tradeoff": _describe_tradeoff(lesson, task, attempt, language),
         "is_improving": attempt.is_improving,
         "tests": attempt.tests,
         "is_unchanged": attempt.is_unchanged,
+        "is_retest": attempt.is_retest,
         "passed": attempt.has_passed,
         "hints": [[["text", no_hints]]] if no_hints else hints[: attempt.hints],
         "hint_count": 1 if no_hints else len(hints),

@@ -29,6 +29,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import builder, challenge_page, home, review, stills
 from clusterlab.lessons.runs import (
     class_control,
+    incident_verdict,
     job_queue,
     missed_questions,
     play_first,
@@ -288,6 +289,7 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "wrong": bool(run.answers.get(current_position(run), {}).get("wrong"))
         and run.phase == "see",
         "retry": RETRY in run.read and run.phase == "do",
+        "setback": incident_verdict.describe_setback(run, lesson, language),
         "fault": _fault_notice(run),
         "recall": _recall(run, lesson, here, language)
         if run.phase == "recall" and not waits

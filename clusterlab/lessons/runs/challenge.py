@@ -18,7 +18,7 @@ from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.problems import InvalidContent
 from clusterlab.content.tasks.grader import CheckResult, Grade
 from clusterlab.content.tasks.registry import new_seed
-from clusterlab.content.tasks.schema import Check, Task
+from clusterlab.content.tasks.schema import SHARED_CHECKS, Check, Task
 from clusterlab.lessons import solutions
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import file_copies, job_queue, notes, run_labs
@@ -51,6 +51,8 @@ class Attempt(msgspec.Struct):
     """The lab and the pin that `grade` is about."""
     is_unchanged: bool = False
     """Whether the latest test found the lab as it was opened, or as it was tested before."""
+    is_retest: bool = False
+    """Whether the test before the latest one was of the same lab."""
     score: Score | None = None
     """What the latest passing test measured."""
     bests: dict[str, int] = {}
@@ -175,6 +177,7 @@ def played_checks(task: Task, grade: Grade) -> list[str]:
             played.append(name)
         if not result.passed:
             return played
+    played += [name for name in grade.checks if name in SHARED_CHECKS and name not in played]
     return played or list(grade.checks)[:1]
 
 

@@ -10,13 +10,15 @@ import msgspec
 from django.db import transaction
 from django.db.models import QuerySet
 
-from clusterlab.content.challenges.results import Meter, measure_untouched
+from clusterlab.content.challenges import verdict as verdicts
+from clusterlab.content.challenges.results import Meter
+from clusterlab.content.incidents import find_incident
 from clusterlab.content.lessons import proof, scenes
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
-from clusterlab.content.tasks.grader import CheckResult, Grade, grade, record_check
-from clusterlab.content.tasks.schema import Task
+from clusterlab.content.tasks.grader import CheckResult, Grade, grade
+from clusterlab.content.tasks.schema import NO_WORSE, Task
 from clusterlab.jobs.kinds import AGAIN, job
 from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.jobs.worker import OUTAGES
@@ -27,6 +29,7 @@ from clusterlab.lessons.runs import (
     challenge,
     file_copies,
     forecast,
+    incident_verdict,
     job_queue,
     notes,
     own_shop,
@@ -54,7 +57,7 @@ def work(run_id: int, job_id: str) -> object:
     if run is None or not (kind := job_queue.pending(run)):
         return None
     try:
-        lesson = progress.edition_of(run, all_lessons()[run.lesson])
+        lesson = progress.edition_of(run, find_incident(run.lesson) or all_lessons()[run.lesson])
         step = lesson.structure.step(run.step)
         assert step is not None
         apply = _JOBS[kind](run, lesson, step)
@@ -93,7 +96,7 @@ def _wait_for_pin(run: Run, waiting: QuerySet[Run]) -> object:
         log.error("The lab of a %s job of %s was never saved", run.job["kind"], run.lesson)
         waiting.update(job=run.job | {"error": "failed"})
         return None
-    if run.job["kind"] == job_queue.TEST:
+    if run.job["kind"] in (job_queue.TEST, job_queue.VERIFY):
         # The request is lost if a host died after receiving it.
         run_labs.save_moment(run, run.job["subject"])
     waiting.update(job=run.job | {"waits": waits})
@@ -129,10 +132,13 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
     final = forks.retry_until_pinned(lambda: forks.load_pin(*tested))
     start = forks.retry_until_pinned(lambda: forks.load_pin(run.pins[step.id], step.id))
     task, earlier = challenge.get_task(run, lesson), challenge.get_attempt(run).score
-    meter, score = Meter(task, final), None
+    meter = Meter(task, final, is_recorded=True)
     result = _grade_with_progress(run, task, start, final, meter)
-    if result.has_passed:
-        score = meter.score(earlier.before if earlier else measure_untouched(task, start))
+    result, score = verdicts.judge(result, meter, start, earlier.before if earlier else None)
+    if result.has_passed and meter.recording:
+        recordings.save(challenge.recording_name(tested, NO_WORSE), meter.recording)
+    for name in result.checks.keys() - task.definition.checks.keys():
+        recordings.save(challenge.recording_name(tested, name), verdicts.record(task, name, final))
     given, files = (each.thaw().world.outside.files for each in (start, final))
     written = {name: text for name, text in files.items() if text != given.get(name)}
     lab, pin = challenge.get_attempt(run).tested
@@ -143,6 +149,7 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
             run,
             grade=result,
             is_unchanged=is_unchanged,
+            is_retest=lab == tested[0],
             tested=tested,
             tests=challenge.get_attempt(run).tests + 1,
         )
@@ -187,9 +194,21 @@ def _grade_with_progress(
 
 def _record(run: Run, lesson: Lesson, step: Step) -> Apply:
     check, tested = run.job["subject"], challenge.get_attempt(run).tested
-    recording = record_check(challenge.get_task(run, lesson), check, forks.load_pin(*tested))
+    recording = verdicts.record(challenge.get_task(run, lesson), check, forks.load_pin(*tested))
     recordings.save(challenge.recording_name(tested, check), recording)
     return lambda run: None
+
+
+def _verify(run: Run, lesson: Lesson, step: Step) -> Apply:
+    assert run.link is not None
+    lab = run.link.lab_id
+    final = forks.retry_until_pinned(lambda: forks.load_pin(lab, run.job["subject"]))
+    start = forks.retry_until_pinned(lambda: forks.load_pin(run.pins[step.id], step.id))
+    result = grade(incident_verdict.task_of(lesson), start, final)
+    if not result.has_passed:
+        return lambda run: incident_verdict.reject(run, lesson, step, result)
+    read = incident_verdict.read_cost(run, step, final)
+    return lambda run: progress.finish_phase(run, lesson, step, read)
 
 
 def _forecast(run: Run, lesson: Lesson, step: Step) -> Apply:
@@ -248,4 +267,5 @@ _JOBS = {
     job_queue.RECORD: _record,
     job_queue.REBUILD: _rebuild,
     job_queue.FORECAST: _forecast,
+    job_queue.VERIFY: _verify,
 }

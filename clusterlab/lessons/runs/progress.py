@@ -8,6 +8,7 @@ from typing import Any
 
 from clusterlab import clock
 from clusterlab.content.lessons import registry, scenes
+from clusterlab.content.lessons.loader import INCIDENT
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
 from clusterlab.content.lessons.schema import FIRST, Step, count_steps, editor_file
@@ -15,6 +16,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     challenge,
     forecast,
+    incident_verdict,
     job_queue,
     missed_questions,
     notes,
@@ -321,16 +323,12 @@ def follow_lab(run: Run, lesson: Lesson, step: Step) -> None:
     came = run_labs.reached_stops(run)
     new = sorted((each["at"], name) for name, each in came.items() if name not in run.read)
     for _, name in new:
+        if name == GOAL and lesson.source == INCIDENT and SOLVING not in run.read:
+            incident_verdict.request(run)
+            return
         run.read = [*run.read, name]
         if name in (GOAL, END):
-            record_readings(run, lesson, step, came[name]["read"])
-            if name == GOAL and step.do is not None and step.do.goal:
-                task_outcomes.record(run, step, used_solution=SOLVING in run.read)
-            mark_solved(run, step)
-            if step.id in run.ways:
-                run.stop = run.ways[step.id]
-            else:
-                advance(run, lesson, step)
+            finish_phase(run, lesson, step, came[name]["read"])
             return
         if SKIPPING in run.read and name not in (RETRY, LATE):
             if END not in came:
@@ -344,6 +342,18 @@ def follow_lab(run: Run, lesson: Lesson, step: Step) -> None:
             ]
             _note_predictions(run, seen, came[name]["read"])
             return
+
+
+def finish_phase(run: Run, lesson: Lesson, step: Step, read: dict[str, Any]) -> None:
+    """Record that a task or a wait has reached its end with these readings, and move on."""
+    record_readings(run, lesson, step, read)
+    if run.phase == "do" and step.do is not None and step.do.goal:
+        task_outcomes.record(run, step, used_solution=SOLVING in run.read)
+    mark_solved(run, step)
+    if step.id in run.ways:
+        run.stop = run.ways[step.id]
+    else:
+        advance(run, lesson, step)
 
 
 def mark_solved(run: Run, step: Step) -> None:

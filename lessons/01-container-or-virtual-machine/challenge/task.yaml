@@ -12,6 +12,7 @@ setup:
   - add-vm server-a shop.local/{first}
   - add-vm server-a shop.local/{second}
 shows: server("server-a").serving_vms == 2
+healthy: [catalog]
 checks:
   capacity:
     points: 1

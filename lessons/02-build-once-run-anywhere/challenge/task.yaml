@@ -10,6 +10,7 @@ choices:
 files: [Dockerfile]
 setup:
   - sed -i -e '1i import {library}' -e 's/soup/{dish}/' menu.py
+healthy: [server/menu]
 checks:
   published:
     points: 1

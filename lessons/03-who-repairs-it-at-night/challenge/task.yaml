@@ -11,6 +11,7 @@ cases:
 setup:
   - docker -c {home} run -d --name web -p 8080:8080 {image}
 shows: answers("shop.local/")
+healthy: [web]
 checks:
   outage:
     points: 1

@@ -10,6 +10,7 @@ cases:
   - {cores: "3", total: "3000", size: "1", count: "3", web: "worker-1, worker-1, worker-1, worker-1, worker-3, worker-3"}
 setup:
   - kubectl scale deployment search --replicas=1
+healthy: [search, web, cart, pay]
 checks:
   # Replacing the pods lets a replay show the scheduler fitting them into the gaps.
   enough:

@@ -11,6 +11,7 @@ setup:
   - kill-process worker-3 kubelet
   - kill-process {other} kubelet
   - wait 5s
+healthy: [web, cart, pay]
 checks:
   scaled:
     points: 1

@@ -18,6 +18,7 @@ setup:
   - kubectl label node worker-1 pool=a
   - kubectl label node worker-2 pool=b
   - kubectl label node worker-3 pool=c
+healthy: []
 checks:
   placed:
     expect: members().all(m, objects("Node", "pool in (a,b,c)").exists(n, n.metadata.name == m.name))

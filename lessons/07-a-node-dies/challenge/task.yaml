@@ -13,6 +13,7 @@ cases:
 setup: [kubectl apply set-last-applied -f pay.yaml --create-annotation]
 # The time until a failure is detected depends on the worker's last heartbeat.
 cycle: 10s
+healthy: [pay]
 checks:
   serving:
     points: 1

@@ -10,6 +10,7 @@ choices:
 # The traffic starts once the app is up, so that only the learner can make a request fail.
 setup: [load 20/s http://shop.local/, wait 5s]
 files: [app.yaml, example.yaml]
+healthy: ["{app}"]
 checks:
   open:
     # These pods have no readiness probe, so each one fails a few requests while its app starts.

@@ -8,6 +8,7 @@ choices:
   folder: [/inbox, /source, /input]
 setup: [kubectl apply -f app.yaml]
 files: [app.yaml, separate.yaml]
+healthy: ["{app}", tickets]
 checks:
   called:
     points: 1
@@ -42,6 +43,7 @@ checks:
     near:
       bare: 'objects("Pod").all(p, !p.spec.containers.exists(c, c.image.contains("tickets")))'
       inside: deployment("{app}").images.exists(i, i.contains("tickets"))
+      several: objects("Pod").filter(p, p.spec.containers.exists(c, c.image.contains("tickets"))).size() > 1
   serving:
     expect: deployment("{app}").replicas == 2 && request("http://localhost:8080/", "{app}").body.startsWith("{app}")
     within: 5s
@@ -115,6 +117,10 @@ partial:
     earns: []
     do: ["kubectl run tickets --image=ghcr.io/shop/tickets:1.0"]
     says: {single: bare}
+  two-replicas:
+    earns: []
+    do: ["kubectl create deployment tickets --image=ghcr.io/shop/tickets:1.0 --replicas=2"]
+    says: {single: several}
   the-apps-label:
     earns: []
     do: ["kubectl run tickets --image=ghcr.io/shop/tickets:1.0 --labels=app={app}"]

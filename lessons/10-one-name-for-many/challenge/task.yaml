@@ -8,6 +8,7 @@ choices:
   env: [live, prod]
   port: ["3000", "5000", "7000"]
 files: [service.yaml, example.yaml]
+healthy: ["{app}", web]
 checks:
   reachable:
     points: 1

@@ -9,6 +9,7 @@ choices:
   port: ["3000", "5000", "9000"]
 setup: [kubectl apply -f shop.yaml]
 files: [ingress.yaml, shop.yaml]
+healthy: [api, site, web]
 # The replay shows the address that a check loads, so the path and what's under it are separate checks.
 checks:
   api:

@@ -9,10 +9,11 @@ cases:
   - {sale: "300", budget: "6", best: "15"}
 setup: [kubectl apply -f web.yaml, kubectl scale deployment web --replicas=4]
 files: [web.yaml]
+healthy: [web]
 checks:
   size:
     points: 1
-    expect: deployment("web").ready > 0 && pods("web").all(p, p.reserved == 400)
+    expect: pods("web").size() > 0 && pods("web").all(p, p.reserved == 400)
     within: 1s
     near:
       no-request: &unmeasured pods("web").all(p, p.reserved == 0)

@@ -9,6 +9,7 @@ files: [app.yaml]
 setup:
   - &apply kubectl apply -f app.yaml
   - kubectl set image deployment/{app} {app}=shop.local/v2/{app}:2.1
+healthy: ["{app}"]
 checks:
   pods:
     points: 1

@@ -12,6 +12,7 @@ setup:
   - &apply kubectl apply -f web.yaml
   - wait 35s
 shows: pods("web").size() == 1
+healthy: [web]
 checks:
   serves:
     points: 1
@@ -28,13 +29,10 @@ checks:
     expect: *works
     within: 15s
   requests:
-    points: 1
     expect: >-
-      deployment("web").ready > 0 && object("Deployment", "web").spec.template.spec.containers.all(c,
+      object("Deployment", "web").spec.template.spec.containers.all(c,
       quantity(c.resources.requests.cpu) >= quantity("100m") && quantity(c.resources.requests.memory) >= quantity("100Mi"))
-    within: 20s
-    near:
-      not-ready: object("Deployment", "web").exists && deployment("web").ready == 0
+    within: 1s
 result:
   do: [wait 1m]
   measure: answered("shop.local/")
@@ -56,10 +54,10 @@ partial:
   one-fault:
     earns: []
     do: [*first, *apply]
-    says: {serves: crash, requests: not-ready}
+    says: {serves: crash}
   by-hand:
-    earns: [serves, requests]
+    earns: [serves]
     do: [*first, *apply, "kubectl set env deploy/web {missing}=http://{callee}"]
   starved:
-    earns: [serves, lasts]
+    earns: []
     do: [*first, *second, sed -i s/128Mi/128m/ web.yaml, *apply]

@@ -11,6 +11,7 @@ setup:
   - kubectl create secret generic db-login --from-literal=DB_PASSWORD=open-sesame
   - kubectl delete deployment web
   - &apply kubectl apply -f web.yaml
+healthy: [web]
 checks:
   stored:
     points: 1
@@ -18,6 +19,11 @@ checks:
     within: 90s
     near:
       missing: &missing '!object("ConfigMap", "{name}").exists'
+      path: &path >-
+        object("Deployment", "web").spec.template.spec.containers.exists(c,
+        c.volumeMounts.all(m, !has(m.subPath) && !(m.mountPath in ["/etc/shop", "/etc/shop/"])))
+    values: &mounted
+      path: object("Deployment", "web").spec.template.spec.containers[0].volumeMounts[0].mountPath
   follows:
     points: 1
     do:
@@ -29,8 +35,10 @@ checks:
     within: 100s
     near:
       missing: *missing
+      path: *path
       overridden: env("web", "BANNER") != "" && file("web", "/etc/shop/BANNER") == "SOLD OUT"
       variable: env("web", "BANNER") != ""
+    values: *mounted
 result:
   do:
     - >-
@@ -60,6 +68,10 @@ partial:
     earns: [stored]
     do: [*create, "kubectl set env deployment/web --from=configmap/{name}"]
     says: {follows: variable}
+  mounted-as-the-file:
+    earns: []
+    do: [*create, "sed -i '/ env:/,$d' web.yaml", *mount, "sed -i 's|/etc/shop|/etc/shop/BANNER|' web.yaml", *apply]
+    says: {stored: path, follows: path}
   both:
     earns: [stored]
     do: [*create, *mount, *apply]

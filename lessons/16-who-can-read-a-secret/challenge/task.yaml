@@ -8,6 +8,7 @@ choices:
 setup:
   - kubectl exec db-0 -- psql -U shop -c "ALTER USER shop PASSWORD '{password}'"
 shows: failing("shop.local/orders") > 0
+healthy: [web, db]
 checks:
   orders:
     points: 1

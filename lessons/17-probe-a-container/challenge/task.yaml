@@ -14,6 +14,7 @@ setup:
     kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":{port}}]}}'
   - &apply kubectl apply -f cart.yaml
   - wait 90s
+healthy: [cart]
 checks:
   starts:
     points: 1
@@ -33,6 +34,7 @@ checks:
     within: 5s
     near:
       down: &down service("cart").endpoints == 0 || pods("cart").all(p, p.restarts > 1)
+    untested: [down]
   restarts:
     points: 1
     do: *freeze
@@ -42,6 +44,7 @@ checks:
     near:
       down: *down
       unguarded: pods("cart").exists(p, p.restarts > 0) && service("cart").endpoints == 2
+    untested: [down]
   paths:
     points: 1
     expect: >-

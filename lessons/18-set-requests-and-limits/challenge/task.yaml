@@ -12,6 +12,7 @@ files: [app.yaml]
 setup:
   - kubectl apply -f app.yaml
 shows: deployment("{app}").ready == 2
+healthy: ["{app}"]
 checks:
   fits:
     points: 1
@@ -29,6 +30,7 @@ checks:
     near:
       pending: *pending
       killed: &killed pods("{app}").exists(p, p.lastReason == "OOMKilled")
+    untested: [pending]
   thrifty:
     points: 1
     expect: >-

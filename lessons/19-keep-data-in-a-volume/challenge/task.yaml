@@ -8,6 +8,7 @@ choices:
 files: [claim.yaml, db.yaml]
 setup:
   - kubectl apply -f db.yaml
+healthy: [db, web]
 checks:
   claim:
     points: 1

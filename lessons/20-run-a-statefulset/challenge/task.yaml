@@ -7,6 +7,7 @@ choices:
   service: [peers, members, ring]
 files: [store.yaml]
 setup: [kubectl apply -f store.yaml]
+healthy: ["{app}"]
 checks:
   data:
     points: 2

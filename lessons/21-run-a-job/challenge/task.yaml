@@ -10,6 +10,7 @@ cases:
   - {count: "6", most: "3"}
 files: [batch.yaml]
 setup: [kubectl apply -f batch.yaml]
+healthy: []
 checks:
   scheduled:
     points: 1

@@ -12,6 +12,7 @@ files: [app.yaml]
 setup:
   - kubectl create deployment web --image=nginx:1.27 --replicas=3
   - kubectl apply -f app.yaml
+healthy: ["{app}", web]
 checks:
   placed:
     points: 2

@@ -10,6 +10,7 @@ cases:
   - {need: "3", most: "4"}
 files: [app.yaml]
 setup: [kubectl apply -f app.yaml]
+healthy: ["{app}"]
 checks:
   available:
     points: 4

@@ -8,6 +8,7 @@ cases:
   - {app: pay, other: cart}
 files: [policies.yaml]
 setup: [kubectl apply -f lockdown.yaml]
+healthy: [web, cart, pay]
 checks:
   customers:
     points: 4
@@ -17,19 +18,29 @@ checks:
     near:
       backend: request("http://{app}", "web").code == 0
   storefront:
-    # New pods make the calls, so deleting or relabeling tester doesn't help.
+    # New pods make the calls, so deleting or relabeling tester doesn't help. Every other pod tries too,
+    # except those on a node's own network, which policies don't stop.
     do: &intruders
       - kubectl run intruder -n test --labels=app=web --image=curlimages/curl:8.11.1 --command -- sleep infinity
       - kubectl run intruder --image=curlimages/curl:8.11.1 --command -- sleep infinity
       - wait 10s
-    expect: '["test/intruder", "intruder", "{other}"].all(p, request("http://web.default", p).code == 0)'
+    expect: >-
+      objects("Pod", "", "").filter(p, !has(p.spec.hostNetwork) && p.metadata["namespace"] != "ingress-nginx")
+      .map(p, p.metadata["namespace"] + "/" + p.metadata.name)
+      .filter(p, p != "default/" + pods("web")[0].name && request("http://" + pods("web")[0].ip + ":8080", p).code != 0).size() == 0
     within: 1s
   backend:
+    before:
+      - for ns in ingress-nginx kube-system; do kubectl run visitor -n $ns --labels=app=web --image=curlimages/curl:8.11.1 --command -- sleep infinity; done
     do: *intruders
-    expect: '["test/intruder", "intruder", "{other}"].all(p, request("http://{app}.default", p).code == 0)'
+    expect: >-
+      objects("Pod", "", "").filter(p, !has(p.spec.hostNetwork) && !(p.metadata["namespace"] == "default" && p.metadata.name in pods("web").map(w, w.name)))
+      .map(p, p.metadata["namespace"] + "/" + p.metadata.name)
+      .filter(p, p != "default/" + pods("{app}")[0].name && request("http://" + pods("{app}")[0].ip + ":8080", p).code != 0).size() == 0
     within: 1s
     near:
       impostor: request("http://{app}.default", "test/intruder").code != 0
+      edge: '["visitor", "ingress-nginx-controller"].exists(p, request("http://{app}.default", "ingress-nginx/" + p).code != 0)'
   ports:
     # A policy drops a call, but a port where nothing listens refuses it.
     expect: >-
@@ -89,6 +100,15 @@ partial:
     earns: []
     says: {backend: impostor}
     do: [kubectl delete networkpolicies --all]
+  the-controller-too:
+    earns: []
+    says: {backend: edge}
+    do:
+      - *storefront
+      - *backend
+      - >-
+        kubectl patch networkpolicy backend --type=json -p '[{"op":"add","path":"/spec/ingress/0/from/-",
+        "value":{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"ingress-nginx"}}}}]'
   every-storefront-port:
     earns: []
     says: {ports: found}

@@ -11,6 +11,7 @@ setup:
   - kubectl create serviceaccount {bot}
   - kubectl -n {ns} create deployment site --image=nginx:1.27
   - kubectl create clusterrolebinding quick-fix --clusterrole=edit --serviceaccount=default:{bot}
+healthy: ["{ns}/site"]
 checks:
   releases:
     do: ["kubectl -n {ns} set image deployment/site nginx=nginx:1.27-alpine --as=system:serviceaccount:default:{bot}"]

@@ -14,21 +14,23 @@ setup:
   - kubectl delete ingress shop
   - wait 1m
   - load 100/s http://shop.local/
+healthy: [web, "{good}"]
 checks:
   share:
     points: 4
-    # Of 100 requests per second, the ones that fail without the candidates are their share.
-    do: [wait 3s, kubectl scale deployment rc1 rc2 --replicas=0, wait 10s]
+    # The requests that don't reach web are the candidates' share, whether or not they succeed.
+    do: [wait 5s]
     # Whole requests are too coarse to tell 5 in 100 from 5 in 105, so the weights are compared too.
     expect: >-
-      failing("shop.local/") * 100 == {percent} * asked("shop.local/")
+      (asked("shop.local/") - received("web", "shop.local/")) * 100 == {percent} * asked("shop.local/")
+      && (!answers("shop.local/") || received("rc1", "shop.local/") + received("rc2", "shop.local/") > 0)
       && object("HTTPRoute", "shop").spec.rules.all(r, r.backendRefs.filter(b, b.name == "web").all(w, r.backendRefs.exists(b,
       b.name != "web" && (has(b.weight) ? b.weight : 1) * {rest} == (has(w.weight) ? w.weight : 1) * {percent})))
     within: 1s
     near:
-      none: answers("shop.local/")
-      close: failing("shop.local/") * 100 == {percent} * asked("shop.local/")
-    values: {share: 'failing("shop.local/") * 100 / asked("shop.local/")'}
+      none: received("web", "shop.local/") == asked("shop.local/")
+      close: (asked("shop.local/") - received("web", "shop.local/")) * 100 == {percent} * asked("shop.local/")
+    values: {share: '(asked("shop.local/") - received("web", "shop.local/")) * 100 / asked("shop.local/")'}
   healthy:
     do: [wait 5s]
     expect: answers("shop.local/")
@@ -40,11 +42,11 @@ checks:
     within: 1s
     values: {lost: 'failed("shop.local/", "opened")'}
   stable:
-    expect: deployment("web").ready > 0 && deployment("web").image.endsWith(":2.0")
+    expect: deployment("web").replicas > 0 && deployment("web").image.endsWith(":2.0")
     within: 1s
 result:
   checks: [share]
-  measure: failing("shop.local/") * 60
+  measure: (asked("shop.local/") - received("web", "shop.local/")) * 60
   better: higher
 solution:
   - &canary |

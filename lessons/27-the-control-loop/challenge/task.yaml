@@ -17,6 +17,7 @@ setup:
   - ssh {node} systemctl stop kubelet
   - kubectl scale deployment {app} --replicas=4
 shows: deployment("{app}").replicas == 4
+healthy: ["{app}"]
 checks:
   running:
     points: 1

@@ -8,6 +8,7 @@ cases:
   - {app: tickets, cleanup: "38", limit: "55", best: "47"}
 files: [app.yaml]
 setup: [kubectl apply -f app.yaml -f routes.yaml, wait 15s, &load load 60/s http://shop.local/]
+healthy: ["{app}"]
 checks:
   requests:
     points: 2
@@ -29,6 +30,7 @@ checks:
     near:
       stuck: *stuck
       killed: shutdowns("{app}")[0].age <= seconds() && shutdowns("{app}")[0].killed
+    untested: [stuck]
   same:
     unchanged: ['deployment("{app}").images', 'service("{app}").selector']
 result:

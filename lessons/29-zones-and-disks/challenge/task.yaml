@@ -16,12 +16,16 @@ setup:
   - kubectl {close}
   - power-off {dead}
   - wait 7m
+healthy: [db, web]
 checks:
   orders:
     points: 4
     expect: pod("db-0").ready && pod("db-0").node != "{dead}" && request("http://shop.local/orders").body.contains("Mina")
     within: 10s
     near:
+      short-key: >-
+        pod("db-0").status == "Terminating" && object("Node", "{dead}").spec.taints.exists(t,
+        t.key.contains("out-of-service") && t.key != "node.kubernetes.io/out-of-service")
       terminating: pod("db-0").status == "Terminating"
       revived: pod("db-0").node == "{dead}"
       pending: pod("db-0").exists && pod("db-0").node == ""
@@ -44,6 +48,10 @@ partial:
     earns: []
     says: {orders: pending}
     do: [*taint]
+  no-prefix:
+    earns: []
+    says: {orders: short-key}
+    do: [*open, "kubectl taint node {dead} out-of-service:NoExecute"]
   force-delete:
     earns: []
     says: {orders: attached}

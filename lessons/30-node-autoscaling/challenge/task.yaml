@@ -8,6 +8,7 @@ cases:
   - {rush: "1200", pods: "6", extra: "4", workers: "4", budget: "280"}
 files: [spare.yaml]
 setup: [kubectl apply -f spare.yaml]
+healthy: [web, cart, "spare?"]
 checks:
   # The quiet wait lets the autoscalers undo any scaling that was done by hand.
   web:

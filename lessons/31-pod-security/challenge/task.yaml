@@ -10,6 +10,7 @@ setup:
   - kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
   - kubectl apply -f app.yaml
 shows: deployment("{app}").exists
+healthy: ["{app}"]
 checks:
   runs:
     points: 2
@@ -35,6 +36,7 @@ checks:
     within: 20s
     near:
       down: deployment("{app}").ready == 0
+    untested: [down]
   guarded:
     do:
       - kubectl run intruder --image=busybox:1.36 -- sleep 60

@@ -21,6 +21,7 @@ setup:
   - kubectl create ingress shop --rule='shop.local/*=shop:80'
   - load 40/s http://shop.local/
 files: [shop.py]
+healthy: [shop]
 checks:
   coupon:
     points: 1

@@ -357,6 +357,14 @@ def asked(facts: Facts, what: str) -> int:
     return sum(each.rps for each in totals.matching_routes(facts.world, facts.marks, what))
 
 
+def received(facts: Facts, app: str, what: str) -> int:
+    """Return how many requests per second an app's pods get from a route or Service."""
+    keys = {f"{each.metadata.namespace}/{each.metadata.name}" for each in pods_of(facts, app)}
+    routes = totals.matching_routes(facts.world, facts.marks, what)
+    total = sum(rate for each in routes for key, rate in each.rates.pods if key in keys)
+    return (total + 500) // 1_000
+
+
 def failing(facts: Facts, what: str) -> int:
     """Return how many requests a second fail now; less than one is one."""
     rates = [each.rates for each in totals.matching_routes(facts.world, facts.marks, what)]
@@ -411,6 +419,7 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "pod": pod,
     "pods": pods,
     "reaches": reaches,
+    "received": received,
     "recovered": recovered,
     "seconds": seconds,
     "service": service,

@@ -34,7 +34,7 @@ def challenge_cases():
 
 @pytest.mark.parametrize(("name", "seed"), list(challenge_cases()))
 def test_every_case_of_every_challenge_is_proved(name, seed):
-    assert prove_challenge(LESSONS[name], lambda line: None, [seed]) == []
+    assert prove_challenge(LESSONS[name], lambda line: None, [seed], is_quick=True) == []
 
 
 @pytest.fixture

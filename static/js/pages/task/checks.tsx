@@ -82,11 +82,17 @@ export function Checks({ attempt, language }: AttemptProps & { language: string 
                 )}
                 <FailureLinks attempt={attempt} check={check} />
               </div>
-              <Note>{check.points ? pointsLabel(check.points) : t("Required")}</Note>
+              <Note>
+                {check.points
+                  ? pointsLabel(check.points)
+                  : check.is_shared
+                    ? t("Needed for full points")
+                    : t("Required")}
+              </Note>
             </li>
           ))}
         </ul>
-        {failed.some((check) => !check.points) && (
+        {failed.some((check) => !check.points && !check.is_shared) && (
           <p>{t("You won’t earn points for this task until all required checks pass.")}</p>
         )}
         <Note>{t("Checks run on a fast-forwarded copy of your cluster, so they can be ahead of what you see.")}</Note>

@@ -35,6 +35,8 @@ export interface Check {
   found: Text | null;
   /** Whether it's a rule of a survival challenge. */
   is_rule?: boolean;
+  /** A shared check only appears when it fails, and then it costs one point. */
+  is_shared?: boolean;
   /** The failure in the chaos test that broke it. */
   failure?: string;
   lesson?: string;

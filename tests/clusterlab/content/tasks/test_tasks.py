@@ -57,7 +57,13 @@ def test_a_task_grades_its_solutions_as_stated(folder):
     # This proves each case with one set of variables. Only `make soak` tries their other values.
     seeds = 0 if len(read_definition(folder)[1].cases) > 1 else 1
 
-    assert proof.prove_task(folder, lambda line: None, seeds) == []
+    assert proof.prove_task(folder, lambda line: None, seeds, tries_harms=False) == []
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", [*(each.name for each in FOLDERS), *incident_names()])
+def test_no_harmful_change_passes(name):
+    assert list(proof.try_harms(registry.find_task(name, 1))) == []
 
 
 @pytest.mark.soak

@@ -68,6 +68,24 @@ def test_only_a_passed_challenge_leads_to_the_ending_and_the_optional_part(learn
     assert Run.objects.get().done_at is not None
 
 
+def test_an_unhealthy_app_withholds_the_pass_and_can_be_watched(learner):
+    solve(learner)
+    scene = learner.state["challenge"]["final_scene"]
+    assert learner.client.get(f"{learner.lesson}/recording/{scene}").status_code == 200
+    assert not learner.state["challenge"]["is_retest"]
+    learner.act("improve")
+    for _ in range(30):
+        learner.serve(seconds=1.9)
+    learner.type("kubectl rollout pause deployment/pay && kubectl set env deployment/pay A=b")
+    learner.serve(seconds=1)
+
+    learner.act("test")
+
+    assert failed_checks(learner) == ["stays-healthy"]
+    assert learner.state["challenge"]["is_retest"]
+    assert learner.client.get(f"{learner.lesson}/recording/stays-healthy").status_code == 200
+
+
 def test_a_pass_completes_the_lesson_without_another_click(learner):
     learner.act("test")
     assert Run.objects.get().done_at is None

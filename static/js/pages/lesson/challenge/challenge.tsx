@@ -37,6 +37,8 @@ export interface Challenge {
   staged: string[];
   /** The checks to play after the latest test. */
   played: string[];
+  /** The recording that ends in the state that a pass describes. */
+  final_scene: string;
   /** What a running test has found so far. */
   graded: GradedCheck[];
   result: Result | null;
@@ -45,6 +47,7 @@ export interface Challenge {
   is_improving: boolean;
   tests: number;
   is_unchanged: boolean;
+  is_retest: boolean;
   passed: boolean;
   hints: Text[];
   hint_count: number;

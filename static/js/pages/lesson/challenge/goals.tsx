@@ -15,6 +15,8 @@ export interface Check {
   expected: Text;
   passed: boolean | null;
   found: Text | null;
+  /** A shared check is only listed once it has failed. */
+  is_shared?: boolean;
 }
 
 /** Return which of a challenge's messages is on screen: the hint that's open, or else the newer of the other two. */
@@ -30,7 +32,9 @@ export function Goals({ player }: { player: Player }): VNode {
   const firstFailure = checks.find(({ passed }) => passed === false);
   const expanded = shownMessage(player) === "failure" && firstFailure;
   // A task that lists its own requirements would repeat them in its checks.
-  const rows = requirements.length ? checks.filter((check) => check === firstFailure && !isTesting) : checks;
+  const rows = requirements.length
+    ? checks.filter((check) => check === firstFailure && !isTesting)
+    : checks.filter((check) => !(isTesting && check.is_shared));
   return (
     <section id="goals" class={styles.goals} aria-label={t("Goals")}>
       {requirements.length > 0 && (
@@ -78,7 +82,8 @@ function CheckRow({
       </span>
       {isFailure && found && (
         <p role="alert">
-          {challenge!.is_unchanged && `${t("Nothing changed before this test.")} `}
+          {challenge!.is_unchanged &&
+            `${challenge!.is_retest ? t("Nothing has changed since your last test.") : t("Nothing changed before this test.")} `}
           {written(found)}
         </p>
       )}
@@ -89,7 +94,10 @@ function CheckRow({
 /** The bar below the picture, while that shows a check. */
 export function CheckBar({ player: { playback, challenge } }: { player: Player }): VNode {
   const { check, replay } = playback;
+  if (!check) return <p class={styles.still}>{t("A copy of your lab, at the end of the test")}</p>;
   const number = challenge!.checks.findIndex(({ id }) => id === check) + 1;
   const title = <b>{t("Test {n} of {of}, on a copy of your lab", { n: number, of: challenge!.checks.length })}</b>;
-  return <ReplayBar replay={replay!} title={title} onSeek={() => playback.stay()} onClose={() => playback.close()} />;
+  return (
+    <ReplayBar replay={replay!} title={title} onSeek={() => playback.stay()} onClose={() => playback.leaveCheck()} />
+  );
 }

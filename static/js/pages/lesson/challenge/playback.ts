@@ -2,6 +2,7 @@
 //
 // A check plays as soon as the server has graded it, and its result is held back until it has been shown.
 
+import { effect, untracked } from "@preact/signals";
 import { failedParts } from "../../../cluster/failures.ts";
 import { sleep } from "../../../core/clock.ts";
 import { prefersReducedMotion } from "../../../core/reduced-motion.ts";
@@ -10,7 +11,8 @@ import { say } from "../../../ui/notice.ts";
 import { t } from "../../../words.js";
 import { type Recording, Replay } from "../../../workspace/replay/replay.ts";
 import type { Player } from "../player.ts";
-import type { GradedCheck } from "./challenge.tsx";
+import type { Challenge, GradedCheck } from "./challenge.tsx";
+import { isPageReady } from "./picture.ts";
 
 /** The whole test, including the pauses after its checks. */
 const TEST_MS = 13_000;
@@ -23,7 +25,7 @@ const LOOK_MS = 50;
 export class Playback {
   /** The check that's in the picture, or on its way there. */
   @tracked accessor check = "";
-  /** Null until that check's recording has arrived. */
+  /** Null until that check's recording has arrived. Without a check, it's the last frame of a test that passed. */
   @tracked accessor replay: Replay | null = null;
   @tracked accessor isTesting = false;
   /** The checks that the learner has seen pass, while a test plays. */
@@ -31,6 +33,8 @@ export class Playback {
   /** Counts interruptions, so that a playback notices when it was replaced. */
   #turn = 0;
   #skip = () => {};
+  #finalScene: Recording | null = null;
+  #stopWaitingForPage = () => {};
 
   constructor(private readonly player: Player) {}
 
@@ -50,7 +54,7 @@ export class Playback {
     const turn = this.#turn;
     if (!this.isTesting) return;
     const job = player.waitForJob();
-    for (const { id } of checks) {
+    for (const { id } of checks.filter((each) => !each.is_shared)) {
       const graded = await this.#waitForGrade(id, tests, job);
       const recording = graded?.is_played && !(isSkipped && graded.passed) && (await this.#fetch(id));
       if (turn !== this.#turn) return;
@@ -63,9 +67,32 @@ export class Playback {
     }
     await job;
     if (turn !== this.#turn) return;
-    // A pass, like a check in which nothing happens, is about the lab as it is.
-    if (player.challenge?.checks.find(({ passed }) => passed === false)?.id === this.check) this.stay();
+    if (player.challenge && player.challenge.tests > tests) await this.#showVerdict(player.challenge);
     else this.close();
+  }
+
+  /** End on the state that was judged, which the learner's own lab may not have reached yet. */
+  async #showVerdict({ checks, final_scene: finalScene }: Challenge): Promise<void> {
+    const [turn, failure] = [this.#turn, checks.find(({ passed }) => passed === false)?.id];
+    if (failure === this.check) return this.stay();
+    const recording = await this.#fetch(failure ?? finalScene);
+    if (turn !== this.#turn) return;
+    this.#finalScene = failure ? null : recording;
+    this.leaveCheck();
+    if (failure && recording) this.#showEnd(failure, recording);
+  }
+
+  /** Return to the end of a test that passed, or else to the learner's lab. */
+  leaveCheck(): void {
+    this.close();
+    if (!this.player.challenge?.passed || !this.#finalScene || isPageReady(this.player)) return;
+    this.#showEnd("", this.#finalScene);
+    this.#stopWaitingForPage = effect(() => void (isPageReady(this.player) && untracked(() => this.close())));
+  }
+
+  #showEnd(check: string, recording: Recording): void {
+    const replay = this.#show(check, recording);
+    replay.seek(replay.lastIndex);
   }
 
   /** Save the editor's files, and return whether that worked. */
@@ -110,6 +137,7 @@ export class Playback {
   /** Return to the learner's lab. */
   close(): void {
     if (this.check || this.isTesting) this.stay();
+    this.#stopWaitingForPage();
     this.replay?.close();
     this.replay = null;
     this.check = "";

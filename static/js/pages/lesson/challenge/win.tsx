@@ -58,7 +58,7 @@ function headlineOf({ headline, unit, before, after, change }: Result): Componen
   );
 }
 
-function Comparison({ result: { label, unit, better, before, after } }: { result: Result }): VNode {
+function Comparison({ result: { label, unit, better, before, after, change } }: { result: Result }): VNode {
   const most = Math.max(before, after, 1);
   const bar = (name: string, value: number) => (
     <div
@@ -71,7 +71,7 @@ function Comparison({ result: { label, unit, better, before, after } }: { result
     </div>
   );
   return (
-    <figure class={styles.comparison} data-better={better}>
+    <figure class={styles.comparison} data-better={better} data-improved={change > 0 || undefined}>
       <figcaption>{plain(label)}</figcaption>
       <dl>
         {bar(t("Before your change"), before)}
