@@ -231,7 +231,7 @@ class World(Cluster):
         return reads.lookup_by_key(self, kind, key)
 
     def is_replaying_old_engine(self) -> bool:
-        """Return whether this moment first ran on an engine before 13, which validated less."""
+        """Return whether this moment first ran on an engine before 13."""
         return self.now < self.heartbeats.state.drifts_after
 
     def lookup_virtual(self, kind: str, key: str, verb: str) -> AnyObject | None:
@@ -338,6 +338,8 @@ class World(Cluster):
 
     def on_leader_elected(self) -> None:
         self.watches.connections_changed(self)
+        if not self.links.are_sound() and not self.is_replaying_old_engine():
+            self.leader_election.review(self)
 
     def on_server_ready(self) -> None:
         self.watches.connections_changed(self)

@@ -285,6 +285,13 @@ class RaftGroup:
                 return False
         return True
 
+    def is_cut_from_leader(self, name: str) -> bool:
+        """Return whether a member can't reach a leader that keeps its majority. No other member relays its writes."""
+        leader = self.leader()
+        return (
+            bool(leader) and not self._wires.both_ways(name, leader) and self.is_in_quorum(leader)
+        )
+
     def rows(self, now: Instant) -> dict[str, dict[str, Any]]:
         """Return each member as the picture shows it."""
         silence = self.state.silence

@@ -155,3 +155,13 @@ def test_protected_homework_and_exams_get_no_causes():
     assert not causes(ExamFrameFolder(lab))
     lab.sessions.state.is_protected = True
     assert not causes(FrameFolder(lab))
+
+
+def test_a_controller_manager_that_cannot_reach_the_etcd_leader_is_replaced():
+    world = a_lab().world
+    holder, leader = world.controller_manager(), world.consensus.leader()
+
+    lab = after(f"cut {holder} {leader}", "wait 60s", "power-off worker-3", "wait 70s")
+
+    assert lab.world.controller_manager() not in ("", holder)
+    assert tables(lab)["lost"]["worker-3"]["phase"] == "waiting"

@@ -49,6 +49,9 @@ class ElectionCluster(CoreCluster, Protocol):
 
     api: Api
 
+    def is_replaying_old_engine(self) -> bool:
+        """Return whether this moment first ran on an engine before 13."""
+
     def on_started_leading(self, lease: str, holder: str) -> None:
         """Called when a process acquires its lease."""
 
@@ -175,6 +178,8 @@ class LeaderElection:
 
 
 def _is_able(cluster: ElectionCluster, node: str, name: str) -> bool:
+    if cluster.api.consensus.is_cut_from_leader(node) and not cluster.is_replaying_old_engine():
+        return False
     # client-go gives each request half of the renew deadline.
     is_in_time = (
         disk_delay(cluster.api.consensus, node) < cluster.settings.leader_renew_deadline // 2
