@@ -26,6 +26,7 @@ from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import ACK_TIMEOUT, BACKEND_UNAVAILABLE, MOVED, NOT_FOUND
 from clusterlab.labs.example_downloads import attach_downloads
 from clusterlab.labs.hub import LabFeed, get_hub
+from clusterlab.labs.protected_frames import without_causes
 from clusterlab.labs.protocol import (
     build_host_message,
     check_no_diagnosis,
@@ -70,7 +71,7 @@ class LabConsumer(SequentialConsumer):
     """The WebSocket of one viewer."""
 
     is_terminal_only: bool
-    is_protected: bool
+    is_protected = False
 
     async def __call__(
         self, scope: Any, receive: Callable[[], Awaitable[Any]], send: Callable[[Any], Any]
@@ -225,6 +226,8 @@ class LabConsumer(SequentialConsumer):
         if self.has_hung_up:
             return
         self.told_at = clock.monotonic()
+        if self.is_protected:
+            send = without_causes(send)
         if self.epoch >= 0:
             size = len(send.raw)
             if self.owed_bytes and self.owed_bytes + size > limits.WINDOW_BYTES_MAX:

@@ -1,6 +1,8 @@
 """Practice and graded homework, and what graded homework hides from whom."""
 
+import json
 import re
+import zlib
 from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
@@ -20,6 +22,8 @@ from clusterlab.courses.lifecycle.creation import copy_course
 from clusterlab.courses.models import EXAM, FOR_GRADE, FOR_PRACTICE, TASKS, Assignment, Course
 from clusterlab.lessons import solutions
 from clusterlab.practice import attempts, task_labs
+from clusterlab.runtime.limits import PICTURE_TEXT_BYTES_MAX
+from clusterlab.runtime.messaging import publisher
 from simulation.lab.commands.terminal import Kubectl
 from tests.support.server.assignments import (
     DAY_S,
@@ -33,7 +37,7 @@ from tests.support.server.assignments import (
 from tests.support.server.candidate import PORT, SELECTOR, TASK, Candidate, run_jobs
 from tests.support.server.courses import enroll, new_course, staff_client
 from tests.support.server.fake_clock import FakeClock
-from tests.support.server.lab_sockets import first_answer
+from tests.support.server.lab_sockets import connect, first_answer
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ANSWERS = re.compile(b"set selector service|Fix the selector first|Which port do the containers")
@@ -301,3 +305,32 @@ def test_the_grade_page_shows_practice_on_a_graded_task() -> None:
     page = staff_pages(learner.student, learner.assignment)[1]
 
     assert "Attempts: 1 · Hints: 2" in page and "Solved in practice first" in page
+
+
+@pytest.mark.parametrize("padding", [0, PICTURE_TEXT_BYTES_MAX], ids=["text", "compressed"])
+def test_a_lab_that_began_before_the_protection_sends_no_causes(padding: int) -> None:
+    graded()
+    link = earlier_practice().open().row.link
+    tables = {"harm": {"node": {}}, "pod": {"web": {"name": "x" * padding}}}
+    changes = [[name, "new", None, {}] for name in tables]
+
+    async def relay():
+        socket, received = await connect(link), []
+        await socket.send_json_to({"id": "joined"})
+        while (await socket.receive_json_from()).get("id") != "joined":
+            pass
+        for frame in (
+            {"t": "snapshot", "epoch": 1, "seq": 1, "state": tables},
+            {"t": "delta", "epoch": 1, "base": 1, "seq": 2, "d": changes},
+        ):
+            publisher.publish([publisher.encode_message(link.lab_id, frame)])
+            while not received or received[-1]["t"] != frame["t"]:
+                raw = await socket.receive_from()
+                received.append(json.loads(raw if isinstance(raw, str) else zlib.decompress(raw)))
+        await socket.disconnect()
+        return {each["t"]: each for each in received}
+
+    frames = async_to_sync(relay)()
+
+    assert frames["snapshot"]["state"] == {"pod": tables["pod"]}
+    assert frames["delta"]["d"] == changes[1:]
