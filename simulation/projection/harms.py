@@ -24,7 +24,7 @@ from simulation.kube.rules.pods import get_condition, is_finished, is_ready
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICES_BY_SERVICE
 from simulation.kube.world import World
 from simulation.machines.links import INTERNET
-from simulation.projection.deltas import Rows, Tables
+from simulation.projection.deltas import Row, Rows, Tables
 from simulation.projection.limits import HARM_PODS_MAX
 from simulation.projection.pod_state import is_running, state_of
 from simulation.projection.rows import owner_of
@@ -60,7 +60,7 @@ class HarmTables:
         inputs = (blocked, lost, world.store.version, world.marks.count)
         if inputs != self._inputs:
             rows = {
-                f"{name} {number}": to_builtins(each) | {"route": name, "pods": list(each.pods)}
+                f"{name} {number}": _obstacle_row(world, name, each)
                 for name, found in blocked.items()
                 for number, each in enumerate(found)
             }
@@ -77,6 +77,12 @@ def _obstacles_of(route: Route) -> tuple[Obstacle, ...]:
     place = obstacles.SERVICE if route.service else obstacles.INGRESS
     failed = route.rates.failed.items()
     return route.obstacles or tuple(Obstacle(place, *each, route.service) for each in failed)
+
+
+def _obstacle_row(world: World, route: str, obstacle: Obstacle) -> Row:
+    pods = (pod for key in obstacle.pods if (pod := world.store.get(Pod, key)))
+    apps = sorted({owner_of(world, pod) for pod in pods} - {""})
+    return {**to_builtins(obstacle), "route": route, "pods": list(obstacle.pods), "apps": apps}
 
 
 def _harm_rows(

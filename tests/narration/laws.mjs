@@ -1,5 +1,6 @@
 // The laws. `check` yields [what, holds] for each claim on a screen, and `plant` returns a screen's parts with a fault in them.
 
+import { isOverloaded } from "../../static/js/cluster/failures.ts";
 import { CLAIMS, RATE_MIN, controllersOf, isDown, podsOf, responds, total } from "./claims.mjs";
 
 const FORECAST_SLACK_MS = 3_000;
@@ -95,6 +96,16 @@ export const LAWS = {
       }
     },
     plant: corrupt("obstacle", (_, { route }) => ({ at: "pod", pods: Object.values(route)[0].pods.map(([key]) => key) })),
+  },
+
+  "an overloaded app stands out on the tiles and in the inspector": {
+    *check({ tables, truth }) {
+      const store = { table: (name) => tables[name] ?? {} };
+      for (const { service, errors, served } of truth.routes) {
+        if (errors.includes("overloaded") && served.length) yield [service, isOverloaded(store, `default/Deployment/${service}`)];
+      }
+    },
+    plant: ({ tables }) => ({ tables: { ...tables, obstacle: {} } }),
   },
 
   "countdowns come true": {

@@ -40,8 +40,8 @@ def at_endpoints(
     if retries and dead and rates.pods:
         rate = rates.total() * len(dead) // len(targets)
         yield Obstacle(POD, RETRIED, rate, service, tuple(each.pod for each in dead))
+    served = dict(rates.pods) if rates.failed else {}
     for cause, rate in rates.failed.items():
-        served = dict(rates.pods)
         pods = tuple(each.pod for each in targets if _causes(each, cause, served, failing_apps))
         place = INGRESS if cause == "limited" else POD if pods else SERVICE
         yield Obstacle(place, cause, rate, service, pods if place == POD else ())

@@ -21,3 +21,7 @@ export function countFailures(store: Tables, now: number): number {
   const parts = before === undefined ? failedParts(store, now, "unreachable") : failedParts(store, now) - before;
   return parts > 0 ? Math.floor(parts / PARTS) : 0;
 }
+
+/** Return whether requests fail because a workload's pods can't keep up. */
+export const isOverloaded = (store: Tables, workload: string): boolean =>
+  Object.values(store.table("obstacle")).some(({ cause, apps }) => cause === "overloaded" && apps?.includes(workload));

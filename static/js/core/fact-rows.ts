@@ -36,6 +36,8 @@ export interface ObstacleRow {
   rate: number;
   service: string;
   pods: string[];
+  /** The workloads of these pods. */
+  apps?: string[];
 }
 
 /** The requests that fail for one root cause. */

@@ -7,7 +7,7 @@ import type { Rows } from "../../core/rows.ts";
 import { ink } from "../../ink.js";
 import type { Size } from "../stage/arrangement.ts";
 import { CUBE, STROKES } from "../stage/icons.tsx";
-import { NEUTRAL } from "./colors.ts";
+import { BUSY, NEUTRAL } from "./colors.ts";
 import type { Layout, Rect } from "./layout.ts";
 
 const NAMED_EM = { width: 6.4, height: 3, heading: 1.5 };
@@ -96,7 +96,7 @@ export class Painter {
       this.#painted.set(worker.name, content);
       const rect = this.#snap(this.layout.tiles.get(worker.name)!);
       this.#context.clearRect(rect.x, rect.y, rect.width, rect.height);
-      if (this.#grid.step < POD_EM.min * this.surface.em) this.#paintSquare(worker, rect);
+      if (this.#grid.step < POD_EM.min * this.surface.em) this.#paintSquare(worker, marks, rect);
       else this.#paintCard(worker, marks, rect);
     }
   }
@@ -129,9 +129,10 @@ export class Painter {
   }
 
   /** A worker that's down has a dark center and one that's cordoned a light one, so color isn't the only sign. */
-  #paintSquare(worker: WorkerStanding, rect: Rect): void {
+  #paintSquare(worker: WorkerStanding, marks: string, rect: Rect): void {
     const { standing, letters } = worker;
-    const healthy = ink("happy", letters.includes("r") ? 0.5 : 0.2);
+    const isBusy = [...marks].some((mark) => this.colors[mark] === BUSY);
+    const healthy = ink(isBusy ? BUSY : "happy", letters.includes("r") ? 0.5 : 0.2);
     // A worker fades once its pods have been evicted, which shows the evictions go through a zone one by one.
     if (isDown(worker) && /^[t.]+$/.test(letters)) return this.#box(rect, ink("muted", 0.5));
     this.#box(rect, standing === "well" ? healthy : ink(EDGES[standing]));

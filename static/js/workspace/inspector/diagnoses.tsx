@@ -1,6 +1,7 @@
 // The problems that the engine found with an object, each with a way to fix it.
 
 import type { VNode } from "preact";
+import { isOverloaded } from "../../cluster/failures.ts";
 import { nameOf, problemsOf, withCode } from "../../cluster/problems.js";
 import type { Source } from "../../core/app-rows.ts";
 import type { Selection, Store } from "../../core/lab.ts";
@@ -12,7 +13,20 @@ import { Note } from "./parts.tsx";
 
 type Problem = Rows["problem"] & { fix?: Selection; retry_at: number | null };
 
-export function Diagnoses({ kind, id }: Target): VNode[] {
+export function Diagnoses({ kind, id }: Target): VNode {
+  const { store } = useInspector();
+  const workload = kind === "Pod" ? store.table("pod")[id]?.workload : id.replace("/", `/${kind}/`);
+  return (
+    <>
+      {isOverloaded(store, workload) && (
+        <Note level="bad">{t("{name} gets more requests than its pods can handle.", { name: workload.split("/")[2] })}</Note>
+      )}
+      <Problems kind={kind} id={id} />
+    </>
+  );
+}
+
+function Problems({ kind, id }: Target): VNode[] {
   const { store, actions } = useInspector();
   return (problemsOf(store, { kind, key: id }) as Problem[]).map((problem) => {
     const { fix, retry_at: retryAt } = problem;

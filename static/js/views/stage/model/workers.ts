@@ -121,7 +121,7 @@ function workerRow(
     names: [name],
     target: { kind: "Node", key: name },
     capacity,
-    // The line below evicted pods stands in for their badges.
+    // The line below evicted pods replaces their badges.
     blocks:
       recovery?.countdown && lost.phase === "evicted"
         ? blocks.map((block) => ({ ...block, badge: undefined }))
