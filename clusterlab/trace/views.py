@@ -10,6 +10,7 @@ from django.views.decorators.http import require_safe
 
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
 from clusterlab.runtime.labs.forks import present_time
+from clusterlab.runtime.labs.history import LEAD
 from clusterlab.runtime.models import Link
 from clusterlab.trace import cache, jobs, limits
 from simulation.trace.diagram import COMPONENTS
@@ -20,7 +21,7 @@ from simulation.trace.diagram import COMPONENTS
 def trace(request: HttpRequest, lab_id: str, entry: int, at: int) -> HttpResponse:
     """Return the trace of a line in the story, or 202 while a worker replays it. `without` stops a component."""
     link, without = Link.find(lab_id, request.GET.get("k", "")), request.GET.get("without", "")
-    if link is None or without not in ("", *COMPONENTS) or at > present_time(link.lab) + jobs.LEAD:
+    if link is None or without not in ("", *COMPONENTS) or at > present_time(link.lab) + LEAD:
         raise Http404
     arguments = link.lab_id, entry, at, without, get_language()
     if found := cache.load(cache.result_key(*arguments), link.lab, bool(without)):
