@@ -41,6 +41,7 @@ app.autodiscover_tasks(
         "clusterlab.runtime.host.tasks",
         "clusterlab.runtime.labs.lookback",
         "clusterlab.runtime.storage.retention",
+        "clusterlab.outages.jobs",
         "clusterlab.trace.jobs",
     ],
     related_name=None,

@@ -74,6 +74,32 @@ class Student:
         assert json.loads(gzip.decompress(content))["steps"]
         return time.monotonic() - began
 
+    def rematch(self) -> tuple[float, float]:
+        """Lose worker-3, and return the seconds until the steps of Why? and until a rematch's first frame."""
+        viewer = self.viewer
+        viewer.ask({"do": "power-off", "node": "worker-3", "id": "off"})
+        viewer.ask({"pace": {"mode": "manual", "speed": 100, "paused": False}, "id": "fast"})
+        viewer.until(lambda _: any(each["end"] for each in viewer.state.get("outage", {}).values()))
+        viewer.ask({"pace": {"mode": "auto"}, "id": "auto"})
+        began = time.monotonic()
+        assert self._wait_for("why", about="outage")["steps"]
+        told = time.monotonic()
+        ticket = self._wait_for("rematch", do="plan")["ticket"]
+        fork = self._wait_for("rematch", do="start", ticket=ticket)["lab"]
+        type(viewer)(viewer.house, fork, viewer.secret).until(lambda each: each["t"] == "snapshot")
+        return told - began, time.monotonic() - told
+
+    def _wait_for(self, route: str, **body: str) -> Any:
+        url = self.visitor.site + self.path.replace("/chaos?", f"/{route}?")
+        headers = {"X-CSRFToken": self.visitor.token, "Content-Type": "application/json"}
+        request = Request(url, json.dumps(body | {"id": "1"}).encode(), headers)
+        began, wait_s = time.monotonic(), 0.1
+        while (response := self.visitor.opener.open(request)).status != 200:
+            assert time.monotonic() < began + PATIENCE_S, f"{route} didn't respond"
+            time.sleep(wait_s)
+            wait_s *= 1.3
+        return json.load(gzip.open(response) if response.headers["Content-Encoding"] else response)
+
 
 class Learner:
     """A person in a lesson's challenge."""
@@ -142,6 +168,11 @@ def measure_chaos(row: Callable[..., Row]) -> Iterator[Row]:
         # This one waits for the worker to start.
         Student(house).test()
         yield row("Open a trace in the default lab", Student(house).trace() * 1_000, "ms", 500)
+        story, rematch = map(
+            median, zip(*(Student(house).rematch() for _ in range(3)), strict=True)
+        )
+        yield row("Load all the steps of Why? in the default lab", story * 1_000, "ms", 300)
+        yield row("Open a rematch in the default lab", rematch * 1_000, "ms", 1_000)
         first, last = Student(house).test()
         yield row("Chaos test of the default shop: first result", first, "s", 1)
         yield row("Chaos test of the default shop: whole table", last, "s", 5)

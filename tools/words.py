@@ -13,6 +13,7 @@ from babel.messages import pofile
 from clusterlab.content.glossary import TERMS
 from simulation.chaos.sentences import SENTENCES
 from simulation.lab.catalogs import CATALOG, REASONS
+from simulation.why import sentences as why
 from tools import vendor
 from tools.catalogs import LOCALE_DIR, compile_catalogs
 from tools.script_strings import unquote
@@ -68,6 +69,8 @@ def problems() -> list[str]:
         *of_python(),
         *REASONS.values(),
         *SENTENCES.values(),
+        *why.SENTENCES.values(),
+        *why.PHASES.values(),
         *CATALOG.values(),
         *(text for both in TERMS.values() for text in both),
     }

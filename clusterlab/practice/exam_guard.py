@@ -23,7 +23,9 @@ from simulation.kernel.reasons import Refused
 OPENS_LAB = ("landing", "latest-lab", "start-over", "what-if", "replay-try")
 """The names of the routes that open a free lab when they get a POST."""
 KUBECONFIG, LESSON_ACTION = "kubeconfig", "lesson-act"
-TRACE, TASK, RESULTS, NOTES = "trace", "attempt-task", "attempt-results", "notes"
+TRACES = ("trace", "why", "rematch")
+"""These replay a lab's history to explain it."""
+TASK, RESULTS, NOTES = "attempt-task", "attempt-results", "notes"
 CLOSED_PAGES = ("lab", "lesson-recording")
 CHAOS_TEST = ("chaos-test", "chaos-recording")
 
@@ -51,7 +53,7 @@ class ExamGuard:
         if route == KUBECONFIG:
             text = gettext("You can’t create a kubeconfig during an exam. Submit the exam first.")
             return error(text, 409)
-        if route == TRACE:
+        if route in TRACES:
             text = gettext("Traces aren’t available during an exam.")
             return JsonResponse({"error": text}, status=409)
         if route == NOTES:
@@ -97,7 +99,7 @@ def _is_attempt_page_closed(request: HttpRequest, route: str) -> bool:
 def _is_closed(request: HttpRequest, route: str) -> bool:
     if route in (TASK, RESULTS):
         return request.method != "POST" and _is_attempt_page_closed(request, route)
-    if route in (*CHAOS_TEST, TRACE, NOTES):
+    if route in (*CHAOS_TEST, *TRACES, NOTES):
         return True
     if request.method != "POST":
         return _is_in_challenge(request) if route == "lesson" else route in CLOSED_PAGES

@@ -8,7 +8,7 @@ from django.shortcuts import render
 from clusterlab.content.tasks.survival import rules_of
 from clusterlab.labs.caching import disable_caching
 from clusterlab.practice.actions import Refusal, require_unprotected
-from clusterlab.practice.exam_guard import CHAOS_TEST, TRACE
+from clusterlab.practice.exam_guard import CHAOS_TEST, TRACES
 from clusterlab.practice.models import AttemptTask
 from clusterlab.runtime.models import ID_PATTERN, Link
 
@@ -35,7 +35,7 @@ class HomeworkGuard:
     def process_view(self, request: HttpRequest, *view: object) -> HttpResponse | None:
         """Return a refusal, or None to run the view."""
         route = request.resolver_match
-        if route.url_name not in (*FREE_LAB_ROUTES, *CHAOS_TEST, TRACE):
+        if route.url_name not in (*FREE_LAB_ROUTES, *CHAOS_TEST, *TRACES):
             return None
         secret = request.GET.get("k", "")
         if not _opens_task(secret):

@@ -82,6 +82,12 @@ def plan_test(snapshot: Snapshot, rules: Rules, budgets: int = 1) -> tuple[Snaps
     return start, replace(plan, failures=failures, notes=_distinct(notes), kinds=tuple(rules.kinds))
 
 
+def wait_until_steady(runner: Runner) -> None:
+    """Let new pods start, and let autoscalers return to their usual counts."""
+    _wait_until_started(runner, Rules())
+    runner.run([SCALE_DOWN if _may_scale_down(runner.lab.world) else "wait 5s"])
+
+
 def _find_full_routes(copy: Runner, guessed: list[str]) -> list[str]:
     """Return the routes whose guessed traffic can't be tripled, as with a rate limit."""
     routes = copy.lab.world.traffic.state.routes

@@ -148,7 +148,7 @@ class Wording:
         if app.broken or cell.status == NOT_TESTED:
             return [self.sentence(reason("cell-broken" if app.broken else "cell-not-tested"))]
         lost, has_survived = cell.lost - cell.lost_to_cluster, cell.status == SURVIVED
-        time = self._duration(cell.recovery_ms or 0)
+        time = self.duration(cell.recovery_ms or 0)
         warning = cell.causes[0] if has_survived and cell.causes else reason("")
         parts = (
             (cell.accepted, reason("cell-accepted")),
@@ -170,7 +170,8 @@ class Wording:
         )
         return [self.sentence(words) for applies, words in parts if applies]
 
-    def _duration(self, duration: Duration) -> str:
+    def duration(self, duration: Duration) -> str:
+        """Return a time in minutes and seconds."""
         minutes, seconds = divmod(max((duration + SECOND // 2) // SECOND, 1), 60)
         key = "minutes" if minutes else "seconds"
         return self.sentence(reason(key, minutes=minutes, seconds=seconds))

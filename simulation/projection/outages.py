@@ -1,6 +1,7 @@
 """Rows for the outages and the timeline's colors."""
 
 from simulation.kube.faults.outage_log import Outage
+from simulation.kube.faults.repeats import list_repeats
 from simulation.kube.world import World
 from simulation.projection.deltas import Row, Rows
 
@@ -25,18 +26,22 @@ class OutageTables:
             self._periods = list(log.periods)
             self._period_rows = {str(at): {"at": at, "kind": kind} for at, kind in log.periods}
         self._closed = {
-            str(each.id): self._closed.get(str(each.id)) or _outage_row(each, log.counted_at)
+            str(each.id): self._closed.get(str(each.id)) or _outage_row(world, each, log.counted_at)
             for each in log.outages[:-1]
         }
-        latest = {str(each.id): _outage_row(each, log.counted_at) for each in log.outages[-1:]}
+        latest = {
+            str(each.id): _outage_row(world, each, log.counted_at) for each in log.outages[-1:]
+        }
         return {"outage": self._closed | latest, "period": self._period_rows}
 
 
-def _outage_row(outage: Outage, counted_at: int) -> Row:
+def _outage_row(world: World, outage: Outage, counted_at: int) -> Row:
     return {
         "start": outage.start,
         "end": outage.end,
-        "actions": list(outage.actions),
+        "actions": [each.id for each in outage.actions],
+        "preventable": outage.is_preventable,
+        "rematch": next((each.kind for each in list_repeats(outage, world.machines)), ""),
         "nodes": list(outage.nodes),
         "phases": [list(each) for each in outage.phases],
         "counted_at": counted_at if outage.end is None else outage.end,

@@ -44,6 +44,12 @@ def _is_free_lab(owner: Link) -> bool:
     return not any(each.exists() for each in uses)
 
 
+def may_rewrite_history(link: Link) -> bool:
+    """Return whether a link may replace its lab with a fork."""
+    pace = pacer.load_pace(link.lab.pace)
+    return link.role == Link.OWNER and _is_free_lab(link) and pacer.may_act(pace, link.actor)
+
+
 @require_POST
 def undo(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Move everyone who has a link to a lab to a fork from just before its last action.
@@ -52,7 +58,7 @@ def undo(request: HttpRequest, lab_id: str) -> HttpResponse:
     """
     link = _find_link(request, lab_id)
     pace = pacer.load_pace(link.lab.pace)
-    if link.role != Link.OWNER or not _is_free_lab(link) or not pacer.may_act(pace, link.actor):
+    if not may_rewrite_history(link):
         return _refuse(gettext("You can only undo actions in your own free lab."), 403)
     if link.lab_id != lab_id:
         return JsonResponse({"lab": link.lab_id, "undone": ""})

@@ -2,6 +2,7 @@
 
 from simulation.kernel.records import State
 from simulation.kernel.units import Duration, Instant
+from simulation.kube.store.ledger import Entry
 
 
 class Outage(State):
@@ -10,8 +11,8 @@ class Outage(State):
     id: int
     start: Instant
     end: Instant | None = None
-    actions: list[int] = []
-    """The ledger entries of the faults and commands that caused it."""
+    actions: list[Entry] = []
+    """The faults and commands that caused it. They may outlast their place in the ledger."""
     nodes: list[str] = []
     """The workers that were lost."""
     phases: list[tuple[Instant, str]] = []
@@ -20,6 +21,8 @@ class Outage(State):
     """The failed requests of each route up to `OutageLog.counted_at`, in millionths."""
     failing_for: Duration = 0
     """For how much of that time requests were failing."""
+    is_preventable: bool = False
+    """Whether requests failed behind the Ingress, where an app's settings matter."""
 
 
 class OutageLog(State):

@@ -5,6 +5,7 @@ from simulation.kube.faults import lost_nodes
 from simulation.kube.faults.cluster import FaultsCluster
 from simulation.kube.faults.outage_log import Outage, OutageLog
 from simulation.kube.limits import OUTAGE_STEPS_MAX, OUTAGES_KEPT_MAX, PERIODS_KEPT_MAX
+from simulation.kube.network.obstacles import INGRESS, RETRIED
 from simulation.kube.network.traffic.failures import FELT, LOADS
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -17,6 +18,8 @@ RELAPSE: Duration = 20 * SECOND
 """Trouble that returns this soon continues the last outage, as when each pod of a rollout drops a few requests."""
 PROXY_LAG: Duration = 5 * SECOND
 """Proxies have acted on a change by then."""
+ROUTING = ("Service/", "Ingress/", "HTTPRoute/", "Gateway/", "NetworkPolicy/", "EndpointSlice/")
+"""A write to one of these kinds can make a route fail while its own pods stay ready."""
 
 
 def start_log(cluster: FaultsCluster) -> OutageLog:
@@ -58,6 +61,8 @@ def update_log(cluster: FaultsCluster, log: OutageLog) -> None:
             _add_action(cluster, _open_outage(cluster, log), _find_cause(cluster, name))
     if log.outages and (outage := log.outages[-1]).end is None:
         _count(cluster, log, outage)
+        obstacles = (each for name in failing for each in routes[name].obstacles)
+        outage.is_preventable |= any(e.at != INGRESS and e.cause != RETRIED for e in obstacles)
         # The oldest loss sets the phase, so a zone's hundreds of workers cost no more than one.
         while log.missing and has_recovered(cluster, log, oldest := next(iter(log.missing))):
             del log.missing[oldest]
@@ -158,7 +163,7 @@ def _phase(cluster: FaultsCluster, log: OutageLog) -> str:
 def _find_cause(cluster: FaultsCluster, route: str) -> int:
     """Return the ledger entry that has just made a route fail, or 0."""
     service = cluster.traffic.state.routes[route].service.rpartition("/")[2]
-    command = 0
+    write = 0
     for entry in reversed(cluster.ledger.entries.values()):
         key, params = entry.reason.key, entry.reason.params
         if entry.at < cluster.now - PROXY_LAG:
@@ -170,15 +175,15 @@ def _find_cause(cluster: FaultsCluster, route: str) -> int:
             or (key in LOADS and params["route"] == route)
         ):
             return entry.id
-        if key == "asked":
-            command = command or entry.id
-    return command
+        if entry.subject.startswith(ROUTING):
+            write = write or entry.id
+    return write
 
 
 def _add_action(cluster: FaultsCluster, outage: Outage, cause: int) -> None:
     chain = cluster.ledger.chain(cause)
-    if chain and chain[-1].id not in outage.actions and len(outage.actions) < OUTAGE_STEPS_MAX:
-        outage.actions.append(chain[-1].id)
+    if chain and chain[-1] not in outage.actions and len(outage.actions) < OUTAGE_STEPS_MAX:
+        outage.actions.append(chain[-1])
 
 
 def _ready_counts(store: Store, node: str) -> dict[str, int]:

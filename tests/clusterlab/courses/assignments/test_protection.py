@@ -257,7 +257,7 @@ def test_a_protected_lab_refuses_to_diagnose(is_student: bool) -> None:
     for question in ({"ask": "request"}, {"ask": "why"}, {"ask": "line", "line": "request web"}):
         answer = async_to_sync(first_answer)(link, question | {"id": "q1"})
         assert answer["reason"]["key"] == "homework-no-diagnosis"
-    for route in ("chaos", "trace/1/0"):
+    for route in ("chaos", "trace/1/0", "why", "rematch"):
         assert current.client.get(f"/lab/{link.lab_id}/{route}?k={link.secret}").status_code == 403
     lab = open_sandbox(current.row.work.start_snapshot, {}).lab
     lab.submit(Kubectl(("bash", "-c", "sleep 1; request web; trace")), "c1", "me")

@@ -1,0 +1,37 @@
+"""One try at a failure, and what it cost the customers."""
+
+from simulation.chaos.report import App, Cell, Failure, Result
+from simulation.kernel.records import Record
+
+
+class Attempt(Record):
+    """A failure that was played on a copy of a lab."""
+
+    apps: list[App]
+    failure: Failure
+    result: Result
+
+    @property
+    def lost(self) -> int:
+        """The failed requests that a change to an app could have prevented."""
+        return sum(map(_own_loss, self.result.cells.values()))
+
+    @property
+    def lost_to_cluster(self) -> int:
+        """The other failed requests."""
+        return sum(each.lost_to_cluster for each in self.result.cells.values())
+
+    @property
+    def is_stuck(self) -> bool:
+        """Whether a drain never finished."""
+        return any(each.stuck for each in self.result.cells.values())
+
+    @property
+    def worst(self) -> tuple[App, Cell]:
+        """The app that did worst, and its result."""
+        pairs = ((app, self.result.cells[app.key]) for app in self.apps)
+        return max(pairs, key=lambda pair: (pair[1].stuck, _own_loss(pair[1])))
+
+
+def _own_loss(cell: Cell) -> int:
+    return cell.lost - cell.lost_to_cluster

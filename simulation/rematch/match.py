@@ -1,0 +1,134 @@
+"""Sets up a rematch from an outage, and judges a try. Both raise TooMuchWork at the chaos test's limits."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from simulation.chaos import apps as chaos_apps
+from simulation.chaos.app_settings import read_app_settings
+from simulation.chaos.failures import load_command
+from simulation.chaos.limits import CHAOS_NODES_MAX
+from simulation.chaos.needs import add_needs
+from simulation.chaos.planning import wait_until_steady
+from simulation.chaos.report import App, Failure
+from simulation.chaos.traits import add_traits
+from simulation.chaos.trial import open_copy, run_failure
+from simulation.kernel.reasons import Reason, Refused
+from simulation.kernel.records import Record
+from simulation.kube.faults.repeats import Repeat
+from simulation.kube.scheduler.conversion import requests_of
+from simulation.kube.world import World
+from simulation.rematch.attempt import Attempt
+from simulation.rematch.strikes import list_targets, strike
+from simulation.scenarios.runner import Snapshot
+
+WON, BETTER, SAME, WORSE, STUCK = "won", "better", "same", "worse", "stuck"
+LUCK_PERCENT = 10
+"""The timing of heartbeats alone changes a loss by less than this."""
+
+
+class Cost(Record):
+    """What the apps run on."""
+
+    pods: int
+    millicores: int
+
+
+class Match(Record):
+    """A failure to repeat, and how the unchanged lab does in it."""
+
+    repeat: Repeat
+    first: Attempt
+    traffic: dict[str, int]
+    cost: Cost
+    weak_apps: list[App]
+    """The app that lost most in the outage, and any that it failed because of."""
+
+
+class Verdict(NamedTuple):
+    """How a try went."""
+
+    outcome: str
+    attempt: Attempt
+    cost: Cost
+    start: Snapshot
+    """The settled lab that the failure was played on."""
+
+
+def set_up(before: Snapshot, repeats: list[Repeat]) -> Match:
+    """Return a match against the worst of an outage's actions. Raise Refused if no change to an app would help."""
+    world = before.thaw().world
+    by_target = {each.target: each for each in repeats[:CHAOS_NODES_MAX]}
+    failures = (strike(each, target) for target, each in by_target.items())
+    first = _worst_of(before, _find_apps(world), failures)
+    if not first.lost:
+        weakness = next(iter(first.result.weaknesses), None)
+        if len(by_target) > 1 or weakness is None:
+            raise Refused("why-not-alone")
+        raise Refused(weakness.key, **weakness.params)
+    repeat, (victim, cell) = by_target[first.failure.id], first.worst
+    blamed = {each.params.get("app") for each in cell.causes} - {victim.name}
+    weak_apps = [victim, *(each for each in first.apps if each.name in blamed)]
+    # A try faces the worst place, so the unchanged lab has to as well.
+    if others := [e for e in list_targets(world, repeat, weak_apps) if e != repeat.target]:
+        other = _worst_of(before, first.apps, (strike(repeat, each) for each in others))
+        first = other if _compare(first, other) == WORSE else first
+    traffic = {name: each.rps for name, each in world.traffic.state.routes.items()}
+    return Match(repeat, first, traffic, _measure_cost(world), weak_apps)
+
+
+def judge(match: Match, changed: Snapshot) -> Verdict:
+    """Let a lab settle, and repeat the failure. Raise Refused if an app doesn't work even before that."""
+    runner = open_copy(changed)
+    world = runner.lab.world
+    traffic = dict.fromkeys(world.traffic.state.routes, 0) | match.traffic
+    runner.run([load_command(name, rps) for name, rps in traffic.items()])
+    wait_until_steady(runner)
+    apps = _find_apps(world)
+    for each in match.first.apps:
+        if not each.broken and (each.routes or each in match.weak_apps):
+            _require_working(each, apps)
+    start = Snapshot.temporary(runner.lab)
+    failures = (strike(match.repeat, e) for e in list_targets(world, match.repeat, match.weak_apps))
+    attempt = _worst_of(start, apps, failures)
+    return Verdict(_compare(match.first, attempt), attempt, _measure_cost(world), start)
+
+
+def _require_working(before: App, apps: list[App]) -> None:
+    app = next((each for each in apps if each.key == before.key), None)
+    if app is None or app.broken or not set(before.routes) <= set(app.routes):
+        raise Refused("why-down-before", app=before.name)
+
+
+def _find_apps(world: World) -> list[App]:
+    notes = list[Reason]()
+    found = chaos_apps.find_apps(world, notes)
+    return list(
+        add_traits(world, add_needs(world, found, read_app_settings(world, found), False, notes))
+    )
+
+
+def _worst_of(start: Snapshot, apps: list[App], failures: Iterable[Failure]) -> Attempt:
+    attempts = []
+    for failure in failures:
+        result = run_failure(start, apps, failure)
+        if why := result.why_not_tested:
+            raise Refused(why.key, **why.params)
+        attempts.append(Attempt(apps, failure, result))
+    return max(attempts, key=lambda each: (each.is_stuck, each.lost, -each.lost_to_cluster))
+
+
+def _compare(first: Attempt, second: Attempt) -> str:
+    if second.is_stuck:
+        return STUCK
+    if not second.lost:
+        return WON
+    if 100 * abs(second.lost - first.lost) <= LUCK_PERCENT * first.lost:
+        return SAME
+    return BETTER if second.lost < first.lost else WORSE
+
+
+def _measure_cost(world: World) -> Cost:
+    workloads = chaos_apps.tested_workloads(world)
+    pods = [pod for each in workloads for pod in each.pods if chaos_apps.is_live(world, pod)]
+    millicores = sum(requests_of(pod).get("cpu", 0) for pod in pods)
+    return Cost(len(pods), millicores)

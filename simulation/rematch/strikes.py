@@ -1,0 +1,42 @@
+"""Repeats an action as one of the chaos test's failures, wherever it would hurt most."""
+
+from collections import Counter
+from shlex import quote
+
+from simulation.chaos.apps import is_live, pods_of
+from simulation.chaos.failures import DRAIN_FLAGS, RECOVERY, load_command
+from simulation.chaos.limits import CHAOS_NODES_MAX
+from simulation.chaos.report import TRAFFIC, ZONE, App, Failure
+from simulation.kube.faults.repeats import Repeat
+from simulation.kube.world import World
+
+RAMP = " --ramp=5m"
+"""Traffic that changed gradually rises as it does in the chaos test, in both tries."""
+COMMANDS = {
+    "machine-off": "power-off {}",
+    "network-cut": "cut {}",
+    "process-killed": "kill-process {} kubelet",
+    "zone-off": "power-off zone/{}",
+    "asked": "kubectl drain {} " + DRAIN_FLAGS,
+}
+
+
+def strike(repeat: Repeat, target: str) -> Failure:
+    """Return the failure that repeats an action on a node, a zone or a route."""
+    key, params = repeat.action.reason.key, repeat.action.reason.params
+    if repeat.kind == TRAFFIC:
+        command = load_command(target, int(params["rps"])) + (RAMP if key == "load-changes" else "")
+    else:
+        command = COMMANDS[key].format(quote(target))
+    return Failure(target, repeat.kind, repeat.action.reason, (command, RECOVERY))
+
+
+def list_targets(world: World, repeat: Repeat, apps: list[App]) -> list[str]:
+    """Return the places that run these apps now, so that moving a pod out of the way doesn't win."""
+    if repeat.kind == TRAFFIC:
+        return [repeat.target]
+    pods = (pod for app in apps for pod in pods_of(world, app.key) if is_live(world, pod))
+    hosts = (world.machines[pod.spec.node_name] for pod in pods)
+    counts = Counter(each.zone if repeat.kind == ZONE else each.name for each in hosts)
+    names = sorted(counts, key=lambda name: (-counts[name], name != repeat.target, name))
+    return names[:CHAOS_NODES_MAX]

@@ -1,0 +1,137 @@
+"""When a rematch is offered, and what each kind of change earns."""
+
+import json
+from functools import cache
+
+import pytest
+
+from simulation.kernel.reasons import Refused
+from simulation.kube.faults.repeats import list_repeats
+from simulation.rematch.match import judge, set_up
+from simulation.rematch.report import describe_match, describe_verdict
+from simulation.scenarios.runner import Snapshot
+from tests.narration.stories import JournaledLab
+
+POWER_OFF = "power-off worker-3"
+DRAIN = "kubectl drain worker-3 --force --ignore-daemonsets"
+SPIKE = "load 800/s http://shop.local/"
+TWO_PODS = "kubectl scale deploy/pay --replicas=2"
+
+
+def edit_pay(**spec):
+    return f"kubectl patch deploy pay -p '{json.dumps({'spec': {'template': {'spec': spec}}})}'"
+
+
+def snapshot_after(script):
+    return Snapshot.temporary(JournaledLab("default").play(script).lab)
+
+
+def repeats_of(script):
+    world = JournaledLab("default").play(f"{script}; wait 420").lab.world
+    return list_repeats(world.outages.outages[-1], world.machines)
+
+
+@cache
+def match_of(failure):
+    return set_up(snapshot_after(""), repeats_of(failure))
+
+
+def verdict_on(change, failure=POWER_OFF):
+    return judge(match_of(failure), snapshot_after(change))
+
+
+def words_for(verdict):
+    result = describe_verdict(match_of(POWER_OFF), verdict, str)
+    return f"{result['headline']} {result['detail']}"
+
+
+def test_losing_the_only_pay_pod_offers_a_rematch_with_the_same_loss_to_beat():
+    lab = JournaledLab("default").play(f"{POWER_OFF}; wait 420").lab
+    match = match_of(POWER_OFF)
+
+    assert match.first.lost == sum(lab.world.outages.outages[-1].failed.values()) // 1_000_000
+    assert describe_match(match, str)["goal"] == "Keep pay working when its worker fails."
+    assert describe_match(match, str)["hint"]["advice"] == "Scale pay to 2 pods."
+
+
+@pytest.mark.parametrize(
+    "script",
+    [
+        "power-off worker-2",
+        "power-off worker-1",
+        "power-off worker-4",
+        f"{TWO_PODS}; wait 60; power-off worker-1",
+        f"{TWO_PODS}; wait 60; power-off worker-4",
+        "kubectl scale deploy/pay --replicas=0",
+    ],
+)
+def test_there_is_no_rematch_if_nothing_failed_or_no_app_setting_would_help(script):
+    assert repeats_of(script) == []
+
+
+def test_a_second_pay_pod_wins_for_one_more_pod():
+    assert words_for(verdict_on(TWO_PODS)) == (
+        "You prevented it: no request failed. The other pay pod took over. "
+        "Your fix costs one more pod and 0.25 CPU."
+    )
+
+
+def test_more_web_pods_are_no_better():
+    verdict = verdict_on("kubectl scale deploy/web --replicas=9")
+
+    assert words_for(verdict).startswith("No better: pay still lost requests. The only `pay` pod")
+
+
+def test_a_pod_that_an_edit_moved_is_struck_where_it_is_now():
+    toleration = {
+        "key": "node.kubernetes.io/unreachable",
+        "operator": "Exists",
+        "effect": "NoExecute",
+    }
+
+    verdict = verdict_on(edit_pay(tolerations=[toleration | {"tolerationSeconds": 10}]))
+
+    assert (verdict.outcome, verdict.attempt.failure.id) == ("better", "worker-2")
+    assert "sooner" in words_for(verdict)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "kubectl scale deploy/pay --replicas=0",
+        "kubectl delete deploy pay",
+        "kubectl delete ingress shop",
+        "kubectl set selector service pay app=web",
+        f"{TWO_PODS}; kubectl delete deploy cart",
+    ],
+)
+def test_removing_an_app_or_its_route_is_no_win(change):
+    with pytest.raises(Refused, match="down-before"):
+        verdict_on(change)
+
+
+@pytest.mark.parametrize(
+    ("failure", "change", "outcome"),
+    [
+        *((POWER_OFF, f"wait {seconds}", "same") for seconds in (0, 3, 8)),
+        (POWER_OFF, "load 0/s http://shop.local/pay", "same"),
+        (POWER_OFF, "kubectl scale deploy/pay --replicas=4", "won"),
+        (POWER_OFF, f"{edit_pay(nodeName='worker-2')}; {TWO_PODS}", "worse"),
+        ("cut worker-3", "", "same"),
+        ("cut worker-3", TWO_PODS, "won"),
+        ("kill-process worker-3 kubelet", TWO_PODS, "won"),
+        (f"power-off worker-2; wait 5; {POWER_OFF}", TWO_PODS, "won"),
+        ("power-off zone/b", "", "same"),
+        (DRAIN, "", "same"),
+        (DRAIN, TWO_PODS, "won"),
+        (DRAIN, "kubectl create pdb pay --selector=app=pay --min-available=1", "stuck"),
+        (SPIKE, "", "same"),
+        (SPIKE, "kubectl autoscale deploy web --min=6 --max=10 --cpu-percent=85", "better"),
+        (SPIKE, "kubectl scale deploy/web --replicas=9", "won"),
+    ],
+)
+def test_a_change_is_judged_under_the_same_traffic(failure, change, outcome):
+    result = describe_verdict(match_of(failure), verdict_on(change, failure), str)
+
+    assert result["outcome"] == outcome
+    assert result["detail"]
