@@ -155,7 +155,7 @@ def check_why_traces_an_event_back_to_its_first_cause(learner: Visitor) -> None:
     row.get_by_role("button").click()
 
     chain = row.locator("[data-chain] li")
-    expect(chain.last).to_contain_text("worker-3 was powered off")
+    expect(chain.first).to_contain_text("worker-3 was powered off")
     assert chain.count() >= 2
 
 

@@ -102,8 +102,8 @@ def test_one_click_breaks_the_home_cluster_and_leads_to_its_lab(visit: Visit) ->
     expect(
         page.locator('[data-node]:not([data-node=worker-3]) [data-name~="pod/pay"]')
     ).to_have_count(1)
-    page.get_by_role("link", name="Continue in the free lab").click()
-    expect(page.get_by_role("button", name="Power on worker-3").first).to_be_visible()
+    page.get_by_role("link", name="See why, step by step").click()
+    expect(page.locator("[data-caption]")).to_contain_text("The only pay pod was there")
 
 
 def test_leaving_the_home_page_during_its_outage_slows_the_lab_down(visit: Visit) -> None:

@@ -8,17 +8,20 @@ from tests.support.browser.visitor import Visit
 pytestmark = pytest.mark.slow
 
 
-def test_the_captions_why_opens_the_story_at_the_causes(visit: Visit) -> None:
+def test_the_captions_why_has_evidence_in_forward_order(visit: Visit) -> None:
     learner = visit(panels="").open_lab()
     learner.control("order", {"do": "power-off", "node": "worker-3"})
     learner.advance(70)
+    expect(learner.not_ready_mark("worker-3")).to_be_visible()
 
     learner.page.locator("[data-caption]").get_by_text("Why?").click()
+    learner.page.locator("#loop").get_by_text("Waiting").click()
+    learner.page.get_by_role("button", name="Evidence").click()
 
-    cause = learner.page.locator("#story [data-chain] li").last
-    expect(cause).to_contain_text("worker-3 was powered off")
-    expect(cause).to_be_in_viewport()
-    expect(learner.page.locator("#story [aria-expanded=true]")).to_be_focused()
+    causes = learner.page.locator("#story [data-chain] li")
+    expect(causes.first).to_contain_text("worker-3 was powered off")
+    expect(causes.last).to_contain_text("NotReady")
+    expect(learner.page.locator("#story")).to_contain_text("kubectl describe node worker-3")
     assert learner.axe_violations() == []
 
 

@@ -8,8 +8,10 @@ import { apply } from "../../static/js/state/fold.js";
 import { buildScene } from "../../static/js/views/stage/model/build.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
 import { setOpened } from "../../static/js/words.js";
-import { LAWS } from "./laws.mjs";
+import { LAWS as PICTURE_LAWS } from "./laws.mjs";
+import { STORY_LAWS } from "./story-laws.mjs";
 
+const LAWS = { ...PICTURE_LAWS, ...STORY_LAWS };
 const TURN_MS = 100;
 /** Controllers and proxies take a moment to follow each other, so a violation counts once it's on screen for a second. */
 const FRAMES_MIN = 10;
@@ -43,6 +45,10 @@ function screensOf({ frames: [first, ...frames], futures }) {
   return screens;
 }
 
+/** A step of Why? stays on screen, so any violation counts. */
+const stepsOf = ({ stories, frames }) =>
+  stories.flatMap((story) => story.map((step) => ({ ...step, story, step: Infinity, index: frames.length, frames: FRAMES_MIN })));
+
 /** Return the frames that a law applied to, and the first lasting violation of each of its claims. */
 function judge(law, screens) {
   const violations = new Map();
@@ -57,7 +63,7 @@ function judge(law, screens) {
   return { applied, violations };
 }
 
-const wordsOf = ({ scene: { caption } }) => `[${caption.level || "calm"}] ${caption.happened} ${caption.next}`.trim();
+const wordsOf = ({ text, scene: { caption } = {} }) => text ?? `[${caption.level || "calm"}] ${caption.happened} ${caption.next}`.trim();
 const totals = { visits: 0, frames: 0, broken: 0 };
 const applied = Object.fromEntries(Object.keys(LAWS).map((name) => [name, 0]));
 const unproven = new Set(process.argv.includes("--plant") ? Object.keys(LAWS) : []);
@@ -70,15 +76,17 @@ for await (const line of createInterface({ input: process.stdin })) {
     print(scriptTo(Infinity));
     for (const [i, screen] of screens.entries())
       if (!i || wordsOf(screen) !== wordsOf(screens[i - 1])) print(`  ${screen.index / 10} s ${wordsOf(screen)}`);
+    for (const { text } of stepsOf(visit)) print(`  Why? ${text}`);
   }
   let isBroken = false;
   for (const [name, law] of Object.entries(LAWS)) {
-    const result = judge(law, screens);
+    const judged = STORY_LAWS[name] ? stepsOf(visit) : screens;
+    const result = judge(law, judged);
     applied[name] += result.applied;
     isBroken ||= result.violations.size > 0;
     for (const [what, screen] of [...result.violations].slice(0, 2))
       print(`${visit.name} breaks "${name}" (${what}) after ${screen.index / 10} s\n  ${wordsOf(screen)}\n  --script "${scriptTo(screen.step)}"`);
-    if (result.applied && unproven.has(name) && judge(law, screens.map((each) => ({ ...each, ...law.plant(each) }))).violations.size)
+    if (result.applied && unproven.has(name) && judge(law, judged.map((each) => ({ ...each, ...law.plant(each) }))).violations.size)
       unproven.delete(name);
   }
   totals.visits += 1;

@@ -32,6 +32,9 @@ export const CLAIMS = {
     Math.abs(n - (100 * total(routesTo(truth, names), "failed")) / total(routesTo(truth, names), "rps")) <= 1.5 &&
     names.every((name) => total(routesTo(truth, [name]), "failed") > 0),
   "requests-slow": (truth, { names }) => names.every((name) => total(routesTo(truth, [name]), "slow") >= RATE_MIN),
+  "others-served": ({ routes }) => routes.some(({ served }) => served.length),
+  unpreventable: (truth) => controllersOf(truth).some(({ node }) => !truth.machines[node]?.isHeard),
+  autoscaled: ({ deployments }, { name, n }) => !deployments[name] || deployments[name][0].endsWith(`/${n}`),
   unaffected: isUnharmed,
   "all-served": isUnharmed,
   "apps-unaffected": isUnharmed,

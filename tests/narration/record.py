@@ -1,5 +1,6 @@
 """Plays visits as a host would at Auto speed, and hands their frames and the truth to `check.mjs`."""
 
+import re
 import shlex
 import subprocess
 from pathlib import Path
@@ -7,11 +8,11 @@ from pathlib import Path
 import msgspec
 
 from clusterlab.runtime import pacer
-from simulation.kube.objects.pod import Pod
-from simulation.lab import commands
 from simulation.projection.frame import FrameFolder
+from simulation.trace.history import Playback
+from simulation.why.story import describe_story
 from tests.narration import truth
-from tests.narration.visits import snapshot_of
+from tests.narration.stories import JournaledLab
 from tools.vendor import find_node
 
 TURN_MS = 100
@@ -24,15 +25,15 @@ def check(visits, *flags):
     argv = [*node, TESTS / "narration/check.mjs", *flags]
     with subprocess.Popen(argv, stdin=subprocess.PIPE) as checker:
         for visit in visits:
-            checker.stdin.write(msgspec.json.encode(Recording(visit).play()) + b"\n")
+            checker.stdin.write(msgspec.json.encode(Recording(visit).record()) + b"\n")
             checker.stdin.flush()
     return checker.returncode
 
 
-class Recording:
+class Recording(JournaledLab):
     def __init__(self, visit):
-        self.visit, self.lab = visit, snapshot_of(visit.start).thaw()
-        self.lab.advance(self.lab.now + 5_000)
+        super().__init__(visit.start)
+        self.visit = visit
         self.folder, self.pace = FrameFolder(self.lab), pacer.Pace()
         self.folder.subscribe(["problems"])
         self.frames, self.events, self.known = [], [], {}
@@ -40,31 +41,41 @@ class Recording:
         self.calm_totals = []
         truth.watch_nodes(self.lab.world, self.events)
 
-    def play(self):
+    def record(self):
         self._add_frame(state=self.folder.snapshot())
         futures = {}
         for step, line in enumerate(self.visit.script):
             verb, *words = shlex.split(line)
             if verb != "watch":
-                for number, order in enumerate(self._orders(verb, words)):
-                    self.lab.submit(order, f"{step}-{number}", "visitor")
+                self.play(line)
                 continue
             for _ in range(round(float(words[0]) * 1000 / TURN_MS)):
                 self._turn(step)
             futures[step] = self.events + truth.future_events(self.lab)
-        return self.visit._asdict() | {"frames": self.frames, "futures": futures}
+        changed = re.findall(r"deploy/(\w+)", " ".join(self.visit.script))
+        subjects = ["outage", "control-plane", *(f"Deployment/default/{e}" for e in changed[-1:])]
+        stories = [self._with_truth(steps) for each in subjects if (steps := self.story(each))]
+        return self.visit._asdict() | {
+            "frames": self.frames,
+            "futures": futures,
+            "stories": stories,
+        }
 
-    def _orders(self, verb, words):
-        world = self.lab.world
-        if verb == "delete-one":
-            pods = [each.metadata for each in world.store.list(Pod)]
-            names = [
-                e.name for e in pods if e.name.startswith(words[0]) and not e.deletion_timestamp
-            ]
-            verb, words = "kubectl", ["delete", "pod", *names[:1], "--wait=false"]
-        if verb == "kubectl":
-            return [commands.parse({"do": "kubectl", "argv": [verb, *words]})]
-        return commands.parse_fault([verb, *words]).resolve(world)
+    def _with_truth(self, steps):
+        """Return the steps of Why?, each with what a separate replay finds at its moment."""
+        playback = Playback(self.history)
+        before = truth.everything(playback.play_to(steps[0].cue.since, before_commands=True))
+        return [
+            {name: shown[name] for name in ("at", "since", "until", "level")}
+            | {
+                "sentences": step.sentences,
+                "text": " ".join(shown["sentences"]),
+                "causes": [each["at"] for each in shown["evidence"]["chain"]],
+                "truth": truth.everything(playback.play_to(shown["at"])),
+                "before": before,
+            }
+            for step, shown in zip(steps, describe_story(steps, str), strict=True)
+        ]
 
     def _turn(self, step):
         lab, pace, ledger = self.lab, self.pace, self.lab.world.ledger

@@ -126,6 +126,10 @@ def failed_requests(world):
     return sum(sum(each.failed.values()) for each in world.traffic.state.routes.values()) / 1e6
 
 
+def everything(lab):
+    return {"failed": failed_requests(lab.world)} | reality(lab) | records(lab.world)
+
+
 def watch_nodes(world, events):
     """Add each NotReady and each eviction to `events`, as the store commits it."""
 

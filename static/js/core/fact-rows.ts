@@ -67,6 +67,10 @@ export interface OutageRow {
   start: number;
   end: number | null;
   actions: number[];
+  /** Whether requests failed behind the Ingress, where an app's settings matter. */
+  preventable?: boolean;
+  /** The kind of failure that a rematch would repeat. */
+  rematch?: "" | "node" | "zone" | "drain" | "traffic";
   nodes: string[];
   phases: [start: number, name: string][];
   /** The failed requests by route. */

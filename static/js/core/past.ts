@@ -1,5 +1,6 @@
 // The moment in a lab's past that the user is viewing. The lab keeps running in the meantime.
 
+import type { Beat } from "./beats.ts";
 import type { Mark } from "./lab.ts";
 import type { State } from "./rows.ts";
 import { tracked } from "./signals.ts";
@@ -11,6 +12,8 @@ export interface Moment {
   at: number;
   state: State;
   page?: object;
+  /** The election that a step of Why? shows. */
+  beat?: Beat | null;
 }
 
 export class Past {
@@ -20,8 +23,8 @@ export class Past {
   @tracked accessor moment: Moment | null = null;
   /** Whether `moment` is only the closest one, because a lab can't replay what came before an update. */
   @tracked accessor isNearest = false;
-  /** The earliest time that the user has chosen since leaving the present. */
-  @tracked accessor reach = Infinity;
+  /** Whether the past is playing forward. */
+  @tracked accessor isPlaying = false;
   /** The event that the user last stepped to. */
   @tracked accessor stepped: { at: number; marks: Mark[] } | null = null;
   /** What the browser panel has loaded. A moment's `page` is what that showed at the time. */
@@ -49,16 +52,23 @@ export class Past {
   /** View a time. While a moment is loading, only the latest choice is remembered. */
   look(at: number): Promise<void> {
     this.#wanted = Math.round(at / RESOLUTION_MS) * RESOLUTION_MS;
-    this.reach = Math.min(this.reach, this.#wanted);
     this.isNearest = false;
     this.at = this.#wanted;
     return this.#load();
   }
 
+  /** Show a moment that the page already has. */
+  show(moment: Moment): void {
+    this.isNearest = this.isPlaying = false;
+    this.#wanted = null;
+    this.moment = moment;
+    this.at = moment.at;
+  }
+
   /** Return to the present. */
   leave(): void {
     this.isNearest = false;
-    this.reach = Infinity;
+    this.isPlaying = false;
     this.at = this.moment = this.#wanted = null;
   }
 
@@ -69,7 +79,7 @@ export class Past {
     this.#isLoading = true;
     try {
       const moment = await this.fetchMoment(at, this.navigation);
-      if (this.at !== null) this.moment = moment;
+      if (this.at === at || this.#wanted !== null) this.moment = moment;
       this.isNearest = this.at === at && moment.at !== at;
     } catch (error) {
       if (this.#wanted === null) {

@@ -12,15 +12,19 @@ async function unwrap<Result>(response: Promise<Result & { error?: string }>): P
   return result;
 }
 
+const requestFor = (body?: object): RequestInit => ({
+  method: body ? "POST" : "GET",
+  headers: { "Content-Type": "application/json", "X-CSRFToken": csrfToken() },
+  body: JSON.stringify(body),
+});
+
 /** Send a POST, or a GET if there's no body. */
-export function send<Result>(url: string, body?: object): Promise<Result> {
-  const headers = { "Content-Type": "application/json", "X-CSRFToken": csrfToken() };
-  return unwrap(
-    fetch(url, { method: body ? "POST" : "GET", headers, body: JSON.stringify(body) }).then((response) =>
-      response.json(),
-    ),
-  );
-}
+export const send = <Result>(url: string, body?: object): Promise<Result> =>
+  unwrap(fetch(url, requestFor(body)).then((response) => response.json()));
+
+/** Repeat a POST until a worker has its result. An ID tells the server that it's the same request. */
+export const sendAndWait = <Result>(url: string, body: object): Promise<Result> =>
+  unwrap<Result>(fetchWhenReady(url, undefined, undefined, requestFor({ ...body, id: String(Math.random()) })));
 
 /** Wait for a result that a worker computes. */
 export const waitFor = <Result>(url: string, onPlace: OnPlace): Promise<Result> =>

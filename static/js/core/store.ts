@@ -59,8 +59,6 @@ export class Store {
   /** How many frames have changed a table. */
   @tracked accessor frames = 0;
   @tracked accessor pace: Pace | null = null;
-  /** The change that the picture is showing, if any. */
-  @tracked accessor beat: Beat | null = null;
   /** Whether the page forbids changes for now, as a lesson does between its tasks. */
   @tracked accessor isLocked = false;
   /** The failed requests from before a lesson's step or test, in millionths. Pictures leave them out. */
@@ -94,6 +92,7 @@ export class Store {
   readonly selectionListeners: (() => void)[] = [];
 
   @tracked accessor #shownTables: State = {};
+  @tracked accessor #beat: Beat | null = null;
   @tracked accessor #shownReadAt = 0;
   @tracked accessor #heldAt = Infinity;
   #history = new History();
@@ -128,6 +127,15 @@ export class Store {
   /** All the tables on screen. This subscribes to every one of them, so prefer `table`. */
   get tables(): State {
     return this.past.moment?.state ?? this.#shownTables;
+  }
+
+  /** The change that the picture is showing, if any. */
+  get beat(): Beat | null {
+    return this.past.moment?.beat ?? this.#beat;
+  }
+
+  set beat(beat: Beat | null) {
+    this.#beat = beat;
   }
 
   table<Name extends keyof Rows>(name: Name): Record<string, Rows[Name]> {

@@ -8,7 +8,7 @@ import { Apps } from "./apps/apps.tsx";
 import { chooseView } from "./choose-view.ts";
 import styles from "./cluster-picture.module.css";
 import { MachinesView } from "./machines-view.tsx";
-import { type PictureActions, type Target, WHOLE_LAB } from "./stage/view.ts";
+import { type PictureActions, type Target, type View, WHOLE_LAB } from "./stage/view.ts";
 import { Viewport } from "./viewport.ts";
 
 /** A projector's larger text needs this much room. In a smaller window, it would push the workers out of sight. */
@@ -23,6 +23,8 @@ interface Props {
   explains?: boolean;
   isProjected?: boolean;
   hidesForecasts?: boolean;
+  /** What the stage draws differently, such as its caption's buttons. */
+  stage?: Partial<View>;
   /** The names in a task's text. */
   mentioned?: string[];
   /** A problem to scroll to, once. */
@@ -75,7 +77,7 @@ export function ClusterPicture(props: Props): VNode {
 
 function draw(
   viewport: Viewport,
-  { lab, actions, view, explains = true, isProjected, hidesForecasts }: Props,
+  { lab, actions, view, explains = true, isProjected, hidesForecasts, stage }: Props,
   select: PictureActions["select"],
 ): void {
   const { store } = lab;
@@ -91,9 +93,9 @@ function draw(
     isRunning: isRunning(store),
     isProjected: isProjected && size.width >= PROJECTOR_MIN_PX,
   };
-  if (chosen === "apps") viewport.show("apps", <Apps {...shared} search={store.search} />);
+  if (chosen === "apps") viewport.show("apps", <Apps {...shared} {...stage} search={store.search} />);
   else if (chosen || viewport.shown !== "apps")
-    viewport.show("nodes", <MachinesView {...shared} id="scene" setup={WHOLE_LAB} />);
+    viewport.show("nodes", <MachinesView {...shared} id="scene" setup={WHOLE_LAB} {...stage} />);
 }
 
 function findSelection(viewport: Viewport, selection: Target): Element | undefined {

@@ -2,6 +2,7 @@
 
 import type { Lab, Pace } from "../core/lab.ts";
 import { neighbour } from "./time/events.js";
+import { togglePastPlayback } from "./time/play-past.ts";
 import { type Tools, report } from "./tools.tsx";
 
 export type Select = (kind: string | null, key?: string, byKey?: boolean) => void;
@@ -11,6 +12,8 @@ export interface TimeActions {
   look(at: number | null): void;
   /** Show the previous or the next event. */
   lookBeside(direction: -1 | 1): void;
+  /** Play the past from the moment on screen, or stop there. */
+  togglePast(): void;
   /** Resolves to whether the lab accepted the change. */
   pace(change: Partial<Pace> & { step?: boolean }): Promise<boolean>;
 }
@@ -39,6 +42,7 @@ export function timeActions(lab: Lab): TimeActions {
 
   return {
     look,
+    togglePast: () => togglePastPlayback(store).catch(report),
     lookBeside(direction) {
       const event = neighbour(store.history.marks, past.at ?? store.liveNow(), direction);
       if (!event && direction < 0) return;

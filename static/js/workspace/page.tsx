@@ -11,7 +11,7 @@ import "./page.css";
 
 /** Return what keeps the page from showing the result of everything that the user has entered. */
 function busyReasons(lab: Lab | undefined, isAsking: boolean): string {
-  const isBehind = lab && (!lab.store.loaded || lab.store.beat);
+  const isBehind = lab && (!lab.store.loaded || (lab.store.beat && !lab.store.isPast));
   return [lab?.inputs.pending && "input", isAsking && "server", lab?.isStale && "rewind", isBehind && "picture"]
     .filter(Boolean)
     .join(" ");

@@ -47,7 +47,7 @@ export async function showCase(
   store.hasDetails = hasDetails;
   if (selection) store.select(...(selection as [string, string]));
   const main = document.getElementById("main")!;
-  const controls = isProjected ? null : { select: idle, command: idle, explainCaption: idle };
+  const controls = isProjected ? null : { select: idle, command: idle };
   render(
     <div
       key={`${name} ${width}`}

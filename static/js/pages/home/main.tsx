@@ -128,7 +128,7 @@ function draw(): void {
               ? t("Starting the lab…")
               : t("Four machines run this shop. Power one off, and see what happens."))}
       </p>
-      {stage && !stage.speed && <a href={labUrl}>{t("Continue in the free lab")}</a>}
+      {stage && !stage.speed && <a href={`${labUrl}#why`}>{t("See why, step by step")}</a>}
     </>,
     caption,
   );

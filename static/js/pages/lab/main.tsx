@@ -1,6 +1,6 @@
 // The free lab, and the way into and out of Present.
 
-import { signal } from "@preact/signals";
+import { effect, signal, untracked } from "@preact/signals";
 import { flush } from "../../core/draw.ts";
 import { Lab } from "../../core/lab-client.ts";
 import { setFullScreen } from "../../core/screen.ts";
@@ -8,10 +8,12 @@ import { startTooltips } from "../../ui/tooltip.ts";
 import { Button } from "../../ui/button.tsx";
 import { startCopyButtons } from "../../ui/clipboard.ts";
 import { lazy } from "../../ui/lazy.tsx";
+import { captionOf } from "../../views/stage/caption/caption.ts";
 import { t } from "../../words.js";
 import { Banner } from "../../workspace/banner.tsx";
 import { FreeLab } from "../../workspace/lab/free-lab.tsx";
 import { LabSession } from "../../workspace/lab/session.ts";
+import { Loop } from "../../workspace/loop/loop.ts";
 import { startPage } from "../../workspace/page.tsx";
 import "./header.css";
 
@@ -22,7 +24,6 @@ const isProjector = dataset.view === "projector";
 const query = new URLSearchParams(location.search);
 const presentButton = document.getElementById("present");
 const isPresenting = signal(isProjector || query.get("view") === "present");
-const firstLab = dataset.lab!;
 
 async function setPresenting(isOn: boolean): Promise<void> {
   const url = new URL(location.href);
@@ -30,8 +31,6 @@ async function setPresenting(isOn: boolean): Promise<void> {
   else url.searchParams.delete("view");
   history.replaceState(null, "", url);
   setFullScreen(isOn);
-  // The page's forms still name the lab that it was loaded with.
-  if (session.id !== firstLab) return location.reload();
   // Otherwise the page would be blank, and ignore keys, while Present loads.
   if (isOn) await PresentedLab.preload();
   isPresenting.value = isOn;
@@ -40,11 +39,15 @@ async function setPresenting(isOn: boolean): Promise<void> {
   else presentButton?.focus();
 }
 
-/** Present follows without loading a page, which would end full screen. */
+/** Present and the rematch follow without loading a page, which would end full screen and clear the terminal. */
 function follow(id: string): void {
+  if (id === session.id) return;
   const url = `/lab/${id}${location.search}`;
-  if (!isPresenting.value) return location.replace(url);
+  if (!isPresenting.value && !session.loop?.awaited) return location.replace(url);
   history.replaceState(null, "", url);
+  for (const name of ["action", "value"])
+    for (const each of document.querySelectorAll(`[${name}*="/lab/${session.id}"]`))
+      each.setAttribute(name, each.getAttribute(name)!.replace(session.id, id));
   session.follow(id);
 }
 
@@ -73,11 +76,19 @@ startPage(
       )}
     </>
   ),
+  () => Boolean(session.loop?.awaited),
 );
 const lab: Lab = new Lab(dataset.ws!, { role: dataset.role, moved: follow });
-const session: LabSession = new LabSession(firstLab, lab, query.get("picture"));
+const session: LabSession = new LabSession(dataset.lab!, lab, query.get("picture"));
+if (!isProjector) session.loop = new Loop(session, document.querySelector("[data-has-rematch]") ? follow : undefined);
 if (!isProjector && !document.getElementById("class-goal")) session.startSidePanel();
 flush();
 if (!isProjector) startTooltips();
 startCopyButtons();
+// The home page's demo links to the story of its outage.
+effect(() => {
+  if (!lab.store.loaded || location.hash !== "#why") return;
+  history.replaceState(null, "", location.pathname + location.search);
+  untracked(() => session.loop?.explain(captionOf(lab.store)));
+});
 presentButton?.addEventListener("click", () => setPresenting(true));

@@ -85,8 +85,8 @@ export function Apps({ columns = ["sources", "services", "uses"], only = [], sea
     >
       {hasCaption && (
         <CaptionView
-          caption={captionOf(store, { foretells: !hidesForecasts })}
-          onExplain={props.controls?.explainCaption}
+          caption={props.caption ?? captionOf(store, { foretells: !hidesForecasts })}
+          actionsFor={props.captionActions}
         />
       )}
       <div

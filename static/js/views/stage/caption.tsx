@@ -2,9 +2,12 @@
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { t } from "../../words.js";
 import styles from "./caption.module.css";
 import type { Caption } from "./model/scene.ts";
+import type { View } from "./view.ts";
+
+/** The lab's sentences mark names as code, which is too loud for a headline. */
+const plain = (text: string): string => text.replaceAll("`", "");
 
 /** A long caption gets smaller text instead of another line, which would move the picture's buttons. */
 function shrinkToFit(place: HTMLElement): void {
@@ -13,7 +16,13 @@ function shrinkToFit(place: HTMLElement): void {
 }
 
 /** Without a caption, it only keeps its place. */
-export function CaptionView({ caption, onExplain }: { caption: Caption | null; onExplain?(): void }): VNode {
+export function CaptionView({
+  caption,
+  actionsFor,
+}: {
+  caption: Caption | null;
+  actionsFor: View["captionActions"];
+}): VNode {
   const place = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => shrinkToFit(place.current!), [caption?.happened, caption?.next]);
   return (
@@ -21,13 +30,13 @@ export function CaptionView({ caption, onExplain }: { caption: Caption | null; o
       {caption && (
         <p>
           <span role="status">
-            <b>{caption.happened}</b> {caption.next}
+            <b>{plain(caption.happened)}</b> {plain(caption.next)}
           </span>{" "}
-          {onExplain && caption.level && (
-            <button type="button" onClick={onExplain}>
-              {t("Why?")}
+          {actionsFor?.(caption).map(({ label, isMain, isBusy, onClick }) => (
+            <button key={label} type="button" data-main={isMain} aria-busy={isBusy} onClick={onClick}>
+              {label}
             </button>
-          )}
+          ))}
         </p>
       )}
     </div>

@@ -73,8 +73,8 @@ export function Stage(view: StageProps): VNode {
       data-in-lesson={view.setup.isLesson}
       onPointerDown={(event) => controls && dragCable(event, root.current!, store, controls)}
     >
-      {caption !== undefined && <CaptionView caption={caption} onExplain={controls?.explainCaption} />}
-      <div class={styles.parts}>
+      {caption !== undefined && <CaptionView caption={caption} actionsFor={view.captionActions} />}
+      <div class={styles.parts} inert={view.hasSpotlight}>
         {traffic && (
           <div class={styles.traffic}>
             <TrafficView

@@ -3,18 +3,23 @@
 import type { ComponentChildren } from "preact";
 import type { Beat } from "../../core/beats.ts";
 import type { Tables, Verdicts } from "../../core/rows.ts";
-import type { Card } from "./model/scene.ts";
+import type { Caption, Card } from "./model/scene.ts";
 
 export interface Target {
   kind: string;
   key: string;
 }
 
+export interface CaptionAction {
+  label: string;
+  isMain?: boolean;
+  isBusy?: boolean;
+  onClick(): void;
+}
+
 export interface PictureActions {
   select(kind: string | null, key?: string, byKey?: boolean): void;
   command(body: object, place: string, label: string): unknown;
-  /** Show the causes of what the caption reports. */
-  explainCaption?(): void;
   /** Follow a request in the inspector. */
   trace?(request: { url: string; from: string }, byKey: boolean): void;
 }
@@ -149,8 +154,14 @@ export interface View {
   hidesForecasts?: boolean;
   /** False leaves out the caption and its place, where the page has its own text. */
   hasCaption?: boolean;
+  /** Replaces the lab's own caption. */
+  caption?: Caption;
+  /** Return the buttons beside the caption. */
+  captionActions?(caption: Caption): CaptionAction[];
   /** The names to highlight. */
   light?: string[];
+  /** Dims everything else, and turns the picture into a still. */
+  hasSpotlight?: boolean;
   /** Left out where nothing can be selected. */
   select?: PictureActions["select"];
   /** Adds the buttons that change the cluster, and cable dragging. */

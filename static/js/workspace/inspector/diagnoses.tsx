@@ -19,7 +19,9 @@ export function Diagnoses({ kind, id }: Target): VNode {
   return (
     <>
       {isOverloaded(store, workload) && (
-        <Note level="bad">{t("{name} gets more requests than its pods can handle.", { name: workload.split("/")[2] })}</Note>
+        <Note level="bad">
+          {t("{name} gets more requests than its pods can handle.", { name: workload.split("/")[2] })}
+        </Note>
       )}
       <Problems kind={kind} id={id} />
     </>

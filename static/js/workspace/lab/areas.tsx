@@ -83,7 +83,9 @@ export function labAreas(
   );
   const mayFloat = session.hasSidePanel && wanted === "inspector" && !tools.shown && !session.overlay;
   const hasWhatIf = Boolean(hasHistory) && store.mayEver;
-  const footer = store.loaded && <BottomBar session={session} hasWhatIf={hasWhatIf} layer={timelineLayer} />;
+  const replayBar = session.loop?.narrator?.bar();
+  const footer =
+    store.loaded && (replayBar || <BottomBar session={session} hasWhatIf={hasWhatIf} layer={timelineLayer} />);
   return {
     guide: {
       panels,
@@ -109,13 +111,14 @@ export function labAreas(
               <div data-fills>
                 <ClusterPicture
                   lab={lab}
-                  actions={hasHistory ? actions : { ...actions, explainCaption: undefined }}
+                  actions={actions}
+                  stage={hasHistory ? session.narration : undefined}
                   view={session.view}
                   explains={explains}
                   mentioned={mentioned}
                   sought={session.sought}
                 />
-                {store.isPast && <PastNotice session={session} hasWhatIf={hasWhatIf} />}
+                {store.isPast && !replayBar && <PastNotice session={session} hasWhatIf={hasWhatIf} />}
               </div>
               {isCluster && session.view === "apps" && (
                 <div id="apps-tools" class={styles.appsTools}>

@@ -60,7 +60,7 @@ export function BottomBar({ session, hasWhatIf, layer }: Props & { layer?: Timel
             <Timeline store={store} actions={actions} layer={layer} />
           </div>
           {store.pace && <SpeedMenu session={session} pace={store.pace} />}
-          {hasWhatIf && <FaultMenu session={session} />}
+          {session.loop?.narrator?.button?.() ?? (hasWhatIf && <FaultMenu session={session} />)}
           {store.mayEver && !hasServers(store) && <AddMenu session={session} />}
         </>
       )}

@@ -9,10 +9,13 @@ import { tracked } from "../../core/signals.ts";
 import { lasting, storage } from "../../storage.js";
 import { isMany } from "../../cluster/size.ts";
 import { captionOf } from "../../views/stage/caption/caption.ts";
+import { t } from "../../words.js";
 import { objectActions, timeActions } from "../actions.ts";
 import type { Driver } from "../chaos/driver.ts";
 import type { Watched } from "../chaos/report.ts";
 import { SelectionFocus } from "../inspector/inspector.tsx";
+import type { Loop } from "../loop/loop.ts";
+import type { Narrator } from "../loop/narrator.ts";
 import type { Subject } from "../story/causes.tsx";
 import { latestEvent } from "../story/lines.ts";
 import { Tools, type ToolOptions } from "../tools.tsx";
@@ -57,6 +60,8 @@ export class LabSession {
   @tracked accessor opening: { url?: string } = {};
   /** What the story is explaining, if anything. */
   @tracked accessor why: Subject | null = null;
+  /** Only a lab's own page plays Why? on the picture. */
+  loop?: Loop;
   readonly tools: Tools;
   readonly actions;
   /** Whether a class follows this lab on its screens. */
@@ -116,6 +121,16 @@ export class LabSession {
   get panel(): string {
     if (this.isInspecting && this.lab.store.selection) return "inspector";
     return this.hasSidePanel ? this.tools.shown : this.tab;
+  }
+
+  /** What Why? and the rematch change in the picture. */
+  get narration(): Narrator["picture"] {
+    const { loop } = this;
+    const why = { label: t("Why?"), onClick: () => this.#explainCaption() };
+    return {
+      captionActions: (caption) => loop?.actionsFor(caption) ?? (caption.level ? [why] : []),
+      ...loop?.narrator?.picture,
+    };
   }
 
   /** Put every panel into one, and open the one that was open in the last lab. On a phone, it always starts closed. */

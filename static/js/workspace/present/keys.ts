@@ -50,6 +50,7 @@ function shortcutOf(controls: Controls, key: string, target: HTMLElement): Actio
     f: toggleFullScreen,
     "/": () => presentation.openTerminal(),
     h: () => presentation.toggleForecasts(),
+    w: () => presentation.explain(),
     v: () => presentation.toggleView(),
     Escape: () => closeOne(controls, target),
   };

@@ -53,6 +53,7 @@ export function PresentBar(props: BarProps): VNode {
       <p class={styles.event} role="status">
         <Live draw={() => describePast(store)} />
       </p>
+      {props.presentation.session.loop?.narrator?.button?.()}
       {hasControls && props.hasStepButtons !== false && (
         <>
           <Button onClick={() => onBack()}>{t("Back")}</Button>

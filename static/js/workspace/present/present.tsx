@@ -27,6 +27,7 @@ export function Present(props: PresentProps): VNode {
       lab,
       lab: { store },
       view,
+      loop,
       actions,
     },
     tool,
@@ -50,7 +51,8 @@ export function Present(props: PresentProps): VNode {
           <div id="picture" data-fills>
             <ClusterPicture
               lab={lab}
-              actions={presentation.mayChange ? { ...actions, explainCaption: undefined } : null}
+              actions={presentation.mayChange ? actions : null}
+              stage={loop && presentation.hasControls ? presentation.session.narration : undefined}
               view={view}
               isProjected
               hidesForecasts={hidesForecasts}
@@ -58,7 +60,7 @@ export function Present(props: PresentProps): VNode {
           </div>
           <PodMenu presentation={presentation} />
           {tool && <Tool key={tool} presentation={presentation} />}
-          <PresentBar {...controls} />
+          {loop?.narrator?.bar() || <PresentBar {...controls} />}
         </>
       )}
       {presentation.isBlank && (

@@ -3,6 +3,7 @@
 import { KUBECTL_VERBS } from "../../core/commands.ts";
 import { tracked } from "../../core/signals.ts";
 import { lasting } from "../../storage.js";
+import { captionOf } from "../../views/stage/caption/caption.ts";
 import type { LabSession } from "../lab/session.ts";
 
 const FORECASTS_KEY = "clusterlab.forecasts";
@@ -96,7 +97,14 @@ export class Presentation {
       lab: { store },
       actions,
     } = this.session;
-    if (store.mayEver) actions.pace({ paused: store.isPlaying });
+    if (store.isPast) actions.togglePast();
+    else if (store.mayEver) actions.pace({ paused: store.isPlaying });
+  }
+
+  /** Tell the story of the caption. */
+  explain(): void {
+    const { loop, lab } = this.session;
+    if (!loop?.narrator) loop?.explain(captionOf(lab.store));
   }
 
   toggleForecasts(): void {

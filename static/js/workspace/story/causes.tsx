@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { explained } from "../../cluster/terms.tsx";
+import { command, explained } from "../../cluster/terms.tsx";
 import type { Selection, Store } from "../../core/lab.ts";
 import { Query } from "../../core/query.ts";
 import { because, t, wasOpenAt } from "../../words.js";
@@ -13,8 +13,10 @@ import styles from "./story.module.css";
 
 const REFRESH_MS = 2_500;
 
-/** An event in the story, or an object. */
-export type Subject = { entry: number } | Selection;
+/** The causes of a step of Why?, and the command that would show it. */
+export type Evidence = Answer & { command: string };
+/** An event in the story, an object, or a step. */
+export type Subject = { entry: number } | Selection | Evidence;
 export type Asker = Pick<ObjectActions, "ask">;
 
 function useAnswer(actions: Asker, subject: Subject, version: number): Query<Answer> {
@@ -60,6 +62,18 @@ export function ObjectCauses({ store, actions, object }: { store: Store; actions
   );
 }
 
+export function StepCauses({ evidence }: { evidence: Evidence }): VNode {
+  return (
+    <div class={styles.answer} data-answer>
+      <p>
+        {t("On a real cluster:")} {command(evidence.command)}
+      </p>
+      <Chain answer={evidence} showsEffect />
+    </div>
+  );
+}
+
+/** The lab lists causes from the effect back, but they read better in the order in which they happened. */
 function Chain({ answer: { chain, is_cut: isCut }, showsEffect }: { answer: Answer; showsEffect?: boolean }): VNode {
   const steps = chain.map((cause, i) => {
     const isRoot = !isCut && i === chain.length - 1;
@@ -67,15 +81,14 @@ function Chain({ answer: { chain, is_cut: isCut }, showsEffect }: { answer: Answ
       <li key={cause.id} data-root={isRoot || undefined}>
         <time>{wasOpenAt(cause.at) && shortClock(cause.at)}</time>
         <span>
-          {i > 0 && <em>{isRoot ? t("root cause:") : t("because")} </em>}
-          {explained(because(cause.reason, i > 0))} {isRoot && <small>{whoDidIt(cause)}</small>}
+          {explained(because(cause.reason))} {isRoot && <small>{whoDidIt(cause)}</small>}
         </span>
       </li>
     );
   });
   return (
     <ol class={styles.chain} data-chain>
-      {steps.slice(showsEffect ? 0 : 1)}
+      {steps.slice(showsEffect ? 0 : 1).reverse()}
     </ol>
   );
 }

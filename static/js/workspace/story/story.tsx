@@ -4,7 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { isMany } from "../../cluster/size.ts";
 import { explained } from "../../cluster/terms.tsx";
-import { type Selection, type Store, hasServers } from "../../core/lab.ts";
+import { type Store, hasServers } from "../../core/lab.ts";
 import type { StoryRow } from "../../core/rows.ts";
 import { WhyPending } from "../inspector/pod/placement.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -12,7 +12,7 @@ import { number, t } from "../../words.js";
 import type { LabSession } from "../lab/session.ts";
 import { shortClock } from "../time/short-clock.ts";
 import { NeedsAttention } from "./attention.tsx";
-import { EventCauses, ObjectCauses } from "./causes.tsx";
+import { EventCauses, ObjectCauses, StepCauses } from "./causes.tsx";
 import { type Group, grouped, isTruncated, storyEntries } from "./lines.ts";
 import { commonQuestions } from "./questions.ts";
 import { eventSentence, groupSentence } from "./sentences.ts";
@@ -34,14 +34,22 @@ export function Story({ session, children }: Props & { children: ComponentChildr
   const { why } = session;
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
+    // Evidence follows the steps of Why?, whose buttons keep the focus.
+    if (why && "chain" in why) return ref.current!.scrollTo(0, 0);
     const opened = ref.current!.querySelector<HTMLElement>("section, [aria-expanded=true]");
     opened?.closest("details")?.setAttribute("open", "");
     opened?.focus();
   }, [why]);
   return (
     <div id="story" ref={ref} class={styles.story} data-scrolls tabIndex={0}>
-      {why && "kind" in why && !store.isPast ? (
-        <ObjectCard session={session} object={why} />
+      {why && "chain" in why ? (
+        <Card session={session} title={t("Evidence")}>
+          <StepCauses evidence={why} />
+        </Card>
+      ) : why && "kind" in why && !store.isPast ? (
+        <Card session={session} title={why.key.split("/").at(-1)!}>
+          <ObjectCauses store={store} actions={session.actions} object={why} />
+        </Card>
       ) : (
         <>
           {children}
@@ -49,17 +57,17 @@ export function Story({ session, children }: Props & { children: ComponentChildr
         </>
       )}
       {isMany(store) && session.panel !== "inspector" && <NeedsAttention store={store} actions={session.actions} />}
-      <Events session={session} openEntry={why && "entry" in why ? why.entry : null} />
+      {!(why && "chain" in why) && <Events session={session} openEntry={why && "entry" in why ? why.entry : null} />}
     </div>
   );
 }
 
-function ObjectCard({ session, object }: Props & { object: Selection }): VNode {
+function Card({ session, title, children }: Props & { title: string; children: VNode }): VNode {
   return (
     <section class={styles.card} tabIndex={-1} aria-label={t("Why?")}>
-      <h2>{object.key.split("/").at(-1)}</h2>
+      <h2>{title}</h2>
       <IconButton icon="close" label={t("Close")} onClick={() => (session.why = null)} />
-      <ObjectCauses store={session.lab.store} actions={session.actions} object={object} />
+      {children}
     </section>
   );
 }

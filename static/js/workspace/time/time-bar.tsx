@@ -42,7 +42,7 @@ export function TimeBar({ store, actions, status, mayPause, history, hidesClock 
 }
 
 export function PlayButton({ store, actions, mayPause, title }: Controls & { title?: string }): VNode {
-  const isPaused = store.pace?.paused ?? true;
+  const isPaused = !(store.isPast ? store.past.isPlaying : store.isPlaying);
   return (
     <IconButton
       id="play"
@@ -50,9 +50,9 @@ export function PlayButton({ store, actions, mayPause, title }: Controls & { tit
       icon={isPaused ? "play" : "pause"}
       label={isPaused ? t("Play") : t("Pause")}
       data-term="pause"
-      disabled={!mayPause}
+      disabled={!mayPause && !store.isPast}
       title={title}
-      onClick={() => actions.pace({ paused: !isPaused })}
+      onClick={() => (store.isPast ? actions.togglePast() : actions.pace({ paused: !isPaused }))}
     />
   );
 }

@@ -7,10 +7,7 @@ import { because, clock, t } from "../../words.js";
 import type { TimeActions } from "../actions.ts";
 import styles from "./time.module.css";
 
-const WINDOW_MS = 8 * 60_000;
 const SHORTEST_MS = 60_000;
-/** Room to the left of the playhead, so that it can be dragged further. */
-const BEFORE_PLAYHEAD_MS = 30_000;
 const KEY_STEP_MS = 5_000;
 /** Marks that are closer than this share of the width are merged. */
 const MARK_GAP_PERCENT = 1.5;
@@ -31,7 +28,7 @@ export type TimelineLayer = (scale: Scale) => VNode;
 interface Props {
   store: Store;
   actions: TimeActions;
-  /** A whole history to show, instead of the lab's last few minutes. */
+  /** The marks to show, instead of the lab's. */
   history?(): History;
   layer?: TimelineLayer;
 }
@@ -39,13 +36,9 @@ interface Props {
 export function Timeline({ store, actions, history, layer }: Props): VNode {
   const {
     past,
-    settings: { opened },
+    settings: { opened: from },
   } = store;
   const now = store.liveNow();
-  // The range only grows during one look back, so the marks don't slide away from the pointer.
-  const from = history
-    ? opened
-    : Math.max(opened, Math.min(now - WINDOW_MS, store.isPast ? past.reach - BEFORE_PLAYHEAD_MS : now));
   const length = Math.max(SHORTEST_MS, now - from);
   const shown = past.place ?? now;
   const { marks }: History = history?.() ?? store.history;
@@ -64,7 +57,7 @@ export function Timeline({ store, actions, history, layer }: Props): VNode {
 
   function onKeyDown(event: KeyboardEvent): void {
     const at = past.at ?? store.liveNow();
-    const target = { ArrowLeft: at - KEY_STEP_MS, ArrowRight: at + KEY_STEP_MS, Home: opened, End: null, Escape: null }[
+    const target = { ArrowLeft: at - KEY_STEP_MS, ArrowRight: at + KEY_STEP_MS, Home: from, End: null, Escape: null }[
       event.key
     ];
     if (target !== undefined) actions.look(target);

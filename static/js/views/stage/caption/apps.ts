@@ -139,6 +139,18 @@ export function finishedRollout(store: Tables, now: number): Report | undefined 
   return { level: "ok", happened: [happened] };
 }
 
+/** It stays news until the next command or failure, too. */
+export function autoscaled(store: Tables, now: number): Report | undefined {
+  const latest = Object.values(store.table("story")).findLast(
+    ({ reason, action }) => action || reason.params?.autoscaler,
+  );
+  const since = Math.max(store.table("settings").lab.opened, now - ROLLOUT_NEWS_MS);
+  const row = workloads(store).find(({ kind, ns, name }) => latest?.subject === `${kind}/${ns}/${name}`);
+  if (!latest || latest.at <= since || !row || row.wanted !== Number(latest.reason.params.new)) return undefined;
+  const subject = { kind: row.kind, key: `${row.ns}/${row.name}` };
+  return { level: "ok", subject, happened: [claim("autoscaled", { name: row.name, n: row.wanted })] };
+}
+
 export function calm(store: Tables, mayAct: boolean): Report {
   // No workload counts a Job's pods or bare ones.
   const unhealthy = appPods(store).find(

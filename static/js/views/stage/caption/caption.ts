@@ -22,7 +22,7 @@ type Store = Pick<PictureStore, "table" | "beat" | "readAt">;
 
 export function captionOf(store: Store, options: Options = {}): Caption {
   const harm = worstHarm(store);
-  const { level, happened, next = [], otherwise, subject } = harm ?? newsOf(store, options);
+  const { level, happened, next = [], otherwise, subject, about } = harm ?? newsOf(store, options);
   const rest = options.foretells !== false && next.length ? next : (otherwise ?? reassurance(store, level === "warn"));
   const join = (claims: Claim[]) => claims.map(({ text }) => text).join(" ");
   return {
@@ -31,6 +31,7 @@ export function captionOf(store: Store, options: Options = {}): Caption {
     next: join(rest),
     claims: [...happened, ...rest],
     subject,
+    about: about ?? (subject && `${subject.kind}/${subject.key}`),
   };
 }
 
@@ -46,7 +47,8 @@ function newsOf(store: Store, { foretells = true, mayAct = false, isLesson = fal
     slowRequests(store) ??
     plane.weakened(store) ??
     (foretells ? apps.finishedRollout(store, store.readAt) : undefined) ??
-    workers.aftermath(store, store.readAt, isLesson) ??
+    workers.aftermath(store, store.readAt, isLesson, mayAct && !isLesson) ??
+    (isLesson ? undefined : apps.autoscaled(store, store.readAt)) ??
     apps.calm(store, mayAct)
   );
 }

@@ -93,6 +93,8 @@ const SENTENCES = {
           { span: span(ms) },
         )
       : t("The apps recovered in {span}, and no requests failed.", { span: span(ms) }),
+  "others-served": () => t("Other pods took over. Can you find a failure that hurts?"),
+  unpreventable: () => t("No app setting helps when an ingress controller dies. Try another worker."),
   "no-owner": (params: Name) => t("The {name} pod has no owner, so nothing replaces it.", params),
   "pods-stay": (params: Name) => t("The new pods stay where they are, even if {name} returns.", params),
 
@@ -154,6 +156,7 @@ const SENTENCES = {
   "rolling-out": (params: Params) => t("{name} is rolling out a change. Old pods left: {old}.", params),
   "old-pods-wait": () => t("An old pod stops only when enough others are ready."),
   "rolled-out": (params: Params) => t("The rollout has finished: every {name} pod runs {version}.", params),
+  autoscaled: (params: Name & Count) => t("The autoscaler has scaled {name} to {n}.", params),
   "running-in": ({ name, n }: Name & Count) =>
     many("{name} is running in {n} pod.", "{name} is running in {n} pods.", n, { name }),
   "pods-ready": ({ name, n, all }: Name & Share) =>
@@ -192,4 +195,6 @@ export interface Report {
   otherwise?: Claim[];
   /** What Why? explains, if not the latest event. */
   subject?: Target;
+  /** The story that Why? tells, if not its subject's. */
+  about?: "outage" | "control-plane";
 }

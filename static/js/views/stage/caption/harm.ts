@@ -33,7 +33,12 @@ export function worstHarm(store: Tables): Report | undefined {
     : { happened: [failingRequests(store)] };
   // The load balancer is outside the cluster, so it needs no quorum.
   const isStuck = quorumOf(store).all > 0 && !quorumOf(store).has && harm?.cause !== "ingress";
-  return { level: "warn", ...story, ...(isStuck && { next: [claim("cannot-save"), ...wayToQuorum(store)] }) };
+  return {
+    level: "warn",
+    about: "outage",
+    ...story,
+    ...(isStuck && { next: [claim("cannot-save"), ...wayToQuorum(store)] }),
+  };
 }
 
 function aboutCluster(store: Tables, harm: HarmRow): Story | undefined {

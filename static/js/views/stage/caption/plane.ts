@@ -7,6 +7,8 @@ import type { Tables } from "../../../core/rows.ts";
 import { type Claim, claim, type Report } from "./claims.ts";
 import { reassurance } from "./customers.ts";
 
+const about = "control-plane";
+
 export function lostQuorum(store: Tables): Report | undefined {
   const { has, all, up, connected, quorum } = quorumOf(store);
   if (has || !all) return undefined;
@@ -22,7 +24,7 @@ export function lostQuorum(store: Tables): Report | undefined {
     return lost?.fault === "off" && !lost.recovered;
   });
   const pods = name ? claim("nothing-replaces", { name }) : claim("pods-keep-running");
-  return { level: "warn", happened: [happened], next: [pods, ...wayToQuorum(store)] };
+  return { about, level: "warn", happened: [happened], next: [pods, ...wayToQuorum(store)] };
 }
 
 /** Powering nodes on is only sure to help while their cables work. */
@@ -43,7 +45,7 @@ export function election(store: Tables, round?: ElectionBeat): Report | undefine
   const { all, quorum } = quorumOf(store);
   if (round?.winner) {
     const won = claim("won", { name: round.winner, n: round.votes[round.winner].length, all });
-    return { level: "ok", happened: [won], next: [claim("can-save")] };
+    return { about, level: "ok", happened: [won], next: [claim("can-save")] };
   }
   if (!all || connectedVoters(store, [store.table("office").etcd?.holder]).length >= quorum) return undefined;
   const step = {
@@ -53,7 +55,7 @@ export function election(store: Tables, round?: ElectionBeat): Report | undefine
     result: claim("result"),
   }[round?.kind ?? "silence"];
   const next = reassurance(store, true).length ? [step, claim("apps-unaffected")] : [step];
-  return { level: "warn", happened: [claim("election")], next };
+  return { about, level: "warn", happened: [claim("election")], next };
 }
 
 export function weakened(store: Tables): Report | undefined {
@@ -61,7 +63,7 @@ export function weakened(store: Tables): Report | undefined {
   if (Object.values(store.table("quorum").etcd?.reaches ?? {}).every((names) => names!.length === all))
     return undefined;
   const happened = connected < all ? claim("works-with", { n: connected, all }) : claim("plane-cable");
-  return { level: "warn", happened: [happened], next: [claim("spare", { n: spare })] };
+  return { about, level: "warn", happened: [happened], next: [claim("spare", { n: spare })] };
 }
 
 /** Pods that were already waiting would hide the result of an action on the control plane. */

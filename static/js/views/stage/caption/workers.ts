@@ -68,6 +68,7 @@ function lossReport(store: Tables, names: string[]): Report | undefined {
   const effect = slowRequests(store, names)?.happened ?? reassurance(store, true);
   return {
     level: "warn",
+    about: "outage",
     happened: [describeLoss(store, names), ...effect],
     next: reactionTo(store, names),
     otherwise: [],
@@ -88,7 +89,7 @@ export const evictedWorkers = (store: Tables): Report | undefined =>
   );
 
 /** Report what the latest outage cost, or else the nodes that are still lost. */
-export function aftermath(store: Tables, now: number, needsWorker: boolean): Report | undefined {
+export function aftermath(store: Tables, now: number, needsWorker: boolean, suggests: boolean): Report | undefined {
   const lost = Object.keys(store.table("lost")).filter((name) => store.table("lost")[name].fault !== "booting");
   const outage = Object.values(store.table("outage")).at(-1);
   const name = outage?.nodes.find((each) => lost.includes(each));
@@ -104,10 +105,22 @@ export function aftermath(store: Tables, now: number, needsWorker: boolean): Rep
   );
   const ms = Math.max(1_000, wholeSeconds(outage.failed ? outage.failing_ms : outage.end! - outage.start));
   const wereEvicted = name && store.table("lost")[name].phase === "evicted";
+  const hasCustomers = Object.values(store.table("route")).some(({ rps }) => rps);
+  const suggestion =
+    suggests &&
+    wereEvicted &&
+    hasCustomers &&
+    outage.preventable === false &&
+    claim(outage.failed ? "unpreventable" : "others-served");
   return {
     level: "ok",
+    about: "outage",
     happened: [claim("recovered", { n: outage.failed, ms })],
-    next: present(bare ? claim("no-owner", { name: bare.name }) : wereEvicted && claim("pods-stay", { name })),
+    next: present(
+      bare && claim("no-owner", { name: bare.name }),
+      suggestion,
+      wereEvicted && claim("pods-stay", { name }),
+    ).slice(0, 1),
     otherwise: [],
   };
 }

@@ -46,7 +46,7 @@ export function buildScene(given: View): Scene {
       !has(view, "caption") || view.hasCaption === false
         ? undefined
         : view.explains && !view.isQuestionOpen
-          ? captionOf(store, { foretells, mayAct: suggests, isLesson: setup.isLesson })
+          ? (view.caption ?? captionOf(store, { foretells, mayAct: suggests, isLesson: setup.isLesson }))
           : null,
   };
 }

@@ -216,6 +216,8 @@ export interface Caption {
   /** The same sentences, one by one. */
   claims: Claim[];
   subject?: Target;
+  /** What Why? tells the story of. See simulation/why/subject.py. */
+  about?: string;
 }
 
 export interface Scene {

@@ -1,0 +1,106 @@
+"""Break it, see why, and beat it."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+pytestmark = pytest.mark.slow
+WORDS_MAX = 130
+
+
+def break_lab(visitor, node, seconds):
+    visitor.page.locator(f"#scene [data-power={node}]").click()
+    expect(visitor.page.locator(f"#scene [data-node={node}]")).to_have_attribute("data-look", "off")
+    visitor.advance(seconds)
+
+
+def press(visitor, name):
+    visitor.page.get_by_role("button", name=name, exact=True).click()
+
+
+def read(visitor, text):
+    expect(visitor.page.locator("[data-caption]")).to_contain_text(text)
+    shown = " ".join(visitor.page.locator("#scene, #loop, #controls, #view-bar").all_inner_texts())
+    assert len(re.findall(r"\S*\w\S*", shown)) <= WORDS_MAX
+
+
+@pytest.mark.parametrize(("width", "height"), [(1366, 650), (390, 664)])
+def test_a_visitor_sees_why_prevents_the_outage_and_starts_a_challenge(visit, width, height):
+    visitor = visit(width=width, height=height, panels="", bypass_csp=True).open_lab()
+    page = visitor.page
+    break_lab(visitor, "worker-3", 420)
+    read(visitor, "The apps have recovered")
+    picture = page.locator("#diagram").bounding_box()
+
+    press(visitor, "Why?")
+    for sentence in ("The only pay pod", "still listed", "to come back", "report pod"):
+        read(visitor, sentence)
+        press(visitor, "Next")
+    read(visitor, "no second pod")
+    assert page.locator("#diagram").bounding_box() == picture
+    assert visitor.axe_violations() == []
+
+    press(visitor, "Try to prevent it")
+    read(visitor, "Keep pay working")
+    page.locator("#scene [data-name='deployment/pay'] button").last.click()
+    press(visitor, "Break it again")
+    read(visitor, "no request failed")
+    expect(page.locator("#loop")).to_contain_text(re.compile(r"1\d,\d{3} failed.*0 failed"))
+    assert visitor.axe_violations() == []
+
+    press(visitor, "Next challenge")
+    expect(page.locator("main")).to_contain_text("Survive any one node")
+    assert visitor.errors == []
+
+
+def test_a_rematch_survives_a_reload_and_leads_back_to_the_first_try(visit):
+    visitor = visit(panels="").open_lab()
+    caption = visitor.page.locator("[data-caption]")
+    break_lab(visitor, "worker-3", 420)
+    press(visitor, "Try to prevent it")
+    expect(caption).to_contain_text("Keep pay working")
+
+    visitor.page.reload()
+    press(visitor, "Break it again")
+    expect(caption).to_contain_text("No better")
+    press(visitor, "Hint")
+    expect(caption).to_contain_text("Scale pay to 2 pods.")
+    press(visitor, "Back to first try")
+
+    expect(caption).to_contain_text("The apps have recovered")
+
+
+def test_a_remote_steps_through_an_election_in_present(visit):
+    visitor = visit(panels="").open_lab()
+    page, caption = visitor.page, visitor.page.locator("[data-present] [data-caption]")
+    break_lab(visitor, "cp-3", 9)
+    page.locator("#present").click()
+    expect(caption).to_contain_text("2 of 3")
+
+    page.keyboard.press("w")
+
+    for sentence in (
+        "lost power",
+        "timer ran out",
+        "asked the others",
+        "votes once",
+        "2 of 3 votes",
+    ):
+        expect(caption).to_contain_text(sentence)
+        expect(page.locator("#scene [data-node]")).to_have_count(3)
+        page.keyboard.press("PageDown")
+    expect(page.locator("#scene [data-node]")).to_have_count(7)
+
+
+def test_play_continues_from_the_past_until_the_present(visit):
+    visitor = visit(panels="").open_lab()
+    page = visitor.page
+    visitor.advance(4)
+    page.locator("#timeline").press("Home")
+    expect(page.locator("#labclock")).to_have_text("0:00")
+
+    press(visitor, "Play")
+
+    expect(page.locator("#past")).to_have_count(0)
+    expect(page.locator("#labclock")).to_have_text("0:04")
