@@ -3,8 +3,11 @@
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.faults.lost_nodes import UNNOTICED, WAITING, movable_pods, phase_of
 from simulation.kube.faults.outages import has_recovered
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node, Taint
+from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import taints
+from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.rules.zones import NEVER, zone_of
 from simulation.kube.world import World
@@ -12,28 +15,33 @@ from simulation.lab.countdowns import is_monitoring_nodes
 from simulation.machines.machine import BOOTING
 from simulation.projection.deltas import Row, Rows
 from simulation.projection.dirty_set import DirtySet
+from simulation.projection.rows import owner_of
 
 
 class LostTable:
     """The rows, which read a node's pods again only when the node or its pods have changed."""
 
     def __init__(self) -> None:
-        self._known: dict[str, tuple[str, Duration | None]] = {}
+        self._known: dict[str, tuple[str, dict[str, Duration | None]]] = {}
 
     def read(self, world: World, news: DirtySet, faults: dict[str, str], nodes: Rows) -> Rows:
         """Return a row for each fault. `nodes` is the node table, which has the controllers' timers."""
         self._known = {
             name: self._known[name]
             if name in self._known and name not in news.nodes and not news.is_all
-            else (phase_of(world.store, name), _shortest_toleration(world, name, fault))
+            else (phase_of(world.store, name), _tolerations(world, name, fault))
             for name, fault in faults.items()
         }
         is_monitored, rows = bool(faults) and is_monitoring_nodes(world), {}
-        for name, (phase, toleration) in self._known.items():
+        for name, (phase, by_app) in self._known.items():
+            toleration = min((each for each in by_app.values() if each is not None), default=None)
             row: Row = {"fault": faults[name], "phase": phase, "toleration": toleration}
+            row |= {"tolerations": by_app, "strays": _find_strays(world, name)}
             row["recovered"] = not world.outages or has_recovered(world, world.outages, name, phase)
             node, due, stalled = world.store.get(Node, name), None, ""
-            if node is not None and phase in (UNNOTICED, WAITING):
+            if node is None and phase == WAITING:
+                stalled = "deleted" if is_monitored else "no-controller"
+            elif node is not None and phase in (UNNOTICED, WAITING):
                 if not is_monitored:
                     stalled = "no-controller"
                 elif phase == UNNOTICED:
@@ -46,15 +54,28 @@ class LostTable:
         return rows
 
 
-def _shortest_toleration(world: World, name: str, fault: str) -> Duration | None:
-    """Return how long after the node's taint its next pod is evicted, or None if none ever is."""
+def _find_strays(world: World, name: str) -> dict[str, str]:
+    """Return the pods that still run on a machine after they were deleted by force, each with a container's name."""
+    processes = world.machines[name].processes.values()
+    return {
+        each.owner_name: each.container
+        for each in processes
+        if each.owner_name.partition("/")[0] not in SYSTEM_NAMESPACES
+        and world.store.get(Pod, each.owner_name) is None
+    }
+
+
+def _tolerations(world: World, name: str, fault: str) -> dict[str, Duration | None]:
+    """Return how long after the node's taint each workload's pods are evicted, or None if they never are."""
     key = taints.NOT_READY if fault == "container-runtime" else taints.UNREACHABLE
-    taint, times = Taint(key, taints.NO_EXECUTE), []
+    taint, times = Taint(key, taints.NO_EXECUTE), dict[str, Duration | None]()
     for pod in movable_pods(world.store, name):
         if pod.metadata.deletion_timestamp is None:
             matching = [each for each in pod.spec.tolerations if taints.tolerates(each, taint)]
-            times.append(taints.min_toleration_time(matching[:1]) if matching else 0)
-    return min((each for each in times if each is not None), default=None)
+            app = owner_of(world, pod) or key_of(pod)
+            time = taints.min_toleration_time(matching[:1]) if matching else 0
+            times[app] = min((e for e in (time, times.get(app)) if e is not None), default=None)
+    return times
 
 
 def _coming_eviction(

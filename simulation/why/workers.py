@@ -86,13 +86,14 @@ def _tell_waiting(scene: Scene) -> Line | None:
     lost = scene.tables.get("lost", {}).get(node)
     if lost is None:
         return None
+    wait = lost["tolerations"].get(scene.app_key, lost["toleration"])
     if lost["stalled"] in ("no-controller", "too-many", "tolerated"):
         sentences = [say("not-ready", node=node), say(lost["stalled"])]
-    elif lost["toleration"] and len(scene.survey.nodes) > 1:
-        sentences = [say("zone-waited", time=lost["toleration"])]
-    elif lost["toleration"]:
+    elif wait and len(scene.survey.nodes) > 1:
+        sentences = [say("zone-waited", time=wait)]
+    elif wait:
         detail = say("unlisted" if lost["fault"] == "kubelet" else "might-return")
-        sentences = [say("waited", node=node, time=lost["toleration"]), detail]
+        sentences = [say("waited", node=node, time=wait), detail]
     else:
         sentences = [say("not-ready", node=node)]
     return Line(

@@ -441,3 +441,13 @@ test("with the cable cut, the Deployments say which building has saved them", ()
   assert.deepEqual(heading({}), ["Deployments"]);
   assert.deepEqual(heading(Object.fromEntries(cuts)), ["Saved in building B"]);
 });
+
+test("requests that find no ingress controller never travel to a Service, in any shape", () => {
+  const scene = { rows: [], traffic: { services: [{ key: "web", entrance: "ingress" }], flows: [{ source: "web", outcome: "failed", rate: 9, isLost: true }] } };
+  const ends = { people: rect(1, 1, 7, 7), ingress: rect(10, 14, 3, 3), workers: rect(30, 0, 36, 32), "service web": rect(16, 20, 7, 3) };
+
+  for (const shape of ["wide", "stacked", "tight"]) {
+    const [{ entry }] = routeWires(scene, { shape, columns: 1 }, ends).routes;
+    assert.ok(entry.flat().every(([x]) => x <= ends.ingress.right), shape);
+  }
+});

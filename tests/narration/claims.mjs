@@ -70,14 +70,20 @@ export const CLAIMS = {
   unnoticed: (truth, { names }) => countNotReady(truth, names) === 0,
   "partly-noticed": (truth, { names, n }) => countNotReady(truth, names) === n,
   "partly-evicted": (truth, { names, n }) => names.filter((name) => wasEvicted(truth, name)).length === n,
-  waits: (truth, { names }) => truth.writes && countNotReady(truth, names) === names.length && !names.some((name) => wasEvicted(truth, name)),
+  waits(truth, { names }, { scene }) {
+    const hurt = scene.caption.claims.find(({ key }) => key === "requests-fail")?.params.names ?? [];
+    const victims = hurt.flatMap((name) => podsOf(truth, name)).filter(({ node }) => names.includes(node));
+    const isAwaited = !victims.length || truth.dependencies.length > 0 || victims.some(({ deleted }) => !deleted);
+    return truth.writes && isAwaited && countNotReady(truth, names) === names.length && !names.some((name) => wasEvicted(truth, name));
+  },
+  unregistered: ({ nodes }, { name }) => !nodes.includes(name),
   "too-many": ({ notReady }) => notReady.length > 2,
   "no-controller": ({ controller, writes }) => !controller || !writes,
   "do-not-fit": arePending,
   pending: arePending,
   "no-room": arePending,
   "app-pending": (truth, { name }) => livePods(truth, name).some(({ node }) => !node),
-  recovered: isUnharmed,
+  recovered: (truth) => isUnharmed(truth) && truth.routes.every(({ rps }) => rps),
   "plane-down": cannotSave,
   "too-few-voters": cannotSave,
   split: ({ writes, voters }, { quorum }) => !writes && voters < quorum,

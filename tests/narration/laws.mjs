@@ -1,6 +1,7 @@
 // The laws. `check` yields [what, holds] for each claim on a screen, and `plant` returns a screen's parts with a fault in them.
 
 import { isOverloaded } from "../../static/js/cluster/failures.ts";
+import { t } from "../../static/js/words.js";
 import { CLAIMS, RATE_MIN, controllersOf, isDown, podsOf, responds, total } from "./claims.mjs";
 
 const FORECAST_SLACK_MS = 3_000;
@@ -37,6 +38,11 @@ export const LAWS = {
     *check({ scene, truth }) {
       for (const { key, status, marks, isOver } of blocksOf(scene))
         yield [`${key} is drawn ${status}`, Boolean(truth.running[key]) === ((status === "ok" || marks.includes("alive")) && !isOver)];
+      for (const { key: node, blocks } of scene.rows.filter(({ key }) => truth.machines[key].stopped.includes("kubelet"))) {
+        const running = Object.keys(truth.running).filter((key) => truth.running[key] === node && key.startsWith("default/"));
+        yield [`${node} shows what it runs`, running.every((key) => blocks.some((block) => block.key === key))];
+        yield [`${node} starts nothing`, blocks.every(({ badge }) => badge !== t("starting"))];
+      }
     },
     plant: corrupt("pod", ({ deleting }) => deleting && { runs: false }),
   },

@@ -5,7 +5,13 @@ import pytest
 from tests.narration.record import check
 from tests.narration.visits import STARTS, parse_visit, random_visit
 
+IMPATIENT = '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists","effect":"NoExecute","tolerationSeconds":20}]}}}}'
 SCRIPTS = [
+    f"default: kubectl patch deploy pay -p '{IMPATIENT}'; watch 20; power-off worker-2; watch 35",
+    "default: power-off worker-3; watch 15; kubectl delete node worker-3; watch 10",
+    "default: kubectl delete node worker-3; watch 5",
+    "default: kubectl scale deploy/pay --replicas=0; watch 5; load 0/s http://shop.local/pay; watch 5",
+    "default: kubectl scale deploy/cart --replicas=9; watch 15; kill-process worker-3 kubelet; watch 1; kubectl delete pod -l app=pay --force; watch 5",
     "default: power-off worker-4; watch 10",
     "default: kubectl scale deploy/cart --replicas=0; watch 5; power-off worker-2; watch 15",
     "default: kubectl set image deploy/web web=shop.local/web:broken; watch 15",

@@ -95,6 +95,7 @@ def records(world):
     return {
         "deployments": {name: columns[:2] for name, *columns in map(str.split, lines)},
         "paused": [each.metadata.name for each in world.store.list(Deployment) if each.spec.paused],
+        "nodes": list(world.store.keys(Node)),
         "notReady": _not_ready(world),
         "pods": [
             {

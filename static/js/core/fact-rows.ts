@@ -22,8 +22,12 @@ export interface LostRow {
   due: number | null;
   /** How long its next pod stays after the node is tainted, or null if none is ever evicted. */
   toleration: number | null;
+  /** The same for each workload that still has a pod there. */
+  tolerations?: Record<string, number | null>;
+  /** The pods that were deleted by force and still run, each with a container's name. */
+  strays?: Record<string, string>;
   /** Why no countdown is running. */
-  stalled: "" | "no-controller" | "queued" | "too-many" | "tolerated";
+  stalled: "" | "no-controller" | "queued" | "too-many" | "tolerated" | "deleted";
   /** Whether none of its apps' pods are missing anymore. */
   recovered: boolean;
 }

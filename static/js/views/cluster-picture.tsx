@@ -24,7 +24,7 @@ interface Props {
   isProjected?: boolean;
   hidesForecasts?: boolean;
   /** What the stage draws differently, such as its caption's buttons. */
-  stage?: Partial<View>;
+  stage?: Partial<Omit<View, "store">>;
   /** The names in a task's text. */
   mentioned?: string[];
   /** A problem to scroll to, once. */

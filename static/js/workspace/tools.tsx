@@ -86,7 +86,11 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
     },
     say,
     ask: <Answer,>(question: object) => getLab().ask<Answer>(question),
-    leavePast: (): void => getLab().store.past.leave(),
+    leavePast(): void {
+      const { store } = getLab();
+      if (store.isPast) say(t("Commands run in the present, so you’re back there now."));
+      store.past.leave();
+    },
     play: () =>
       getLab()
         .order({ pace: { paused: false } })

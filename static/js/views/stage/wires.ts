@@ -147,7 +147,7 @@ function routeTraffic(
       flow.row ? (hasTiles ? workers : ends[`worker ${flow.row}`]) : undefined,
     ];
     const entry = entries.get(flow.source) ?? [];
-    if (!from || !to) return { flow, entry: flow.isLost && door.length ? door : entry, last: [] };
+    if (!from || !to) return { flow, entry: flow.isLost && ingress ? door : entry, last: [] };
     const isDeadEnd =
       flow.outcome === "retried" &&
       !merged.some(({ source, row, outcome }) => source === flow.source && row === flow.row && outcome === "served");

@@ -40,6 +40,7 @@ function newsOf(store: Store, { foretells = true, mayAct = false, isLesson = fal
     plane.lostQuorum(store) ??
     plane.election(store, isElection(store.beat) ? store.beat : undefined) ??
     workers.awaitedWorkers(store) ??
+    workers.unregisteredWorker(store) ??
     (plane.wasLastActedOn(store) ? plane.weakened(store) : undefined) ??
     apps.trouble(store) ??
     workers.evictedWorkers(store) ??

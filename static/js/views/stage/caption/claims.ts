@@ -80,6 +80,8 @@ const SENTENCES = {
     t("Kubernetes evicts one worker’s pods at a time: {n} so far.", { n: number(n) }),
   "too-many": () => t("So many nodes are down that Kubernetes has paused evictions."),
   tolerated: () => t("The pods tolerate that without a time limit, so they aren’t evicted."),
+  deleted: () => t("Its Node was deleted, so Kubernetes removes its pods in about a minute."),
+  unregistered: (params: Name) => t("{name} is no longer in the cluster.", params),
   "do-not-fit": ({ n }: Count) =>
     many("{n} new pod doesn’t fit on any worker.", "{n} new pods don’t fit on any worker.", n),
   "not-replaced": (params: Name & { node: string }) =>
@@ -109,7 +111,7 @@ const SENTENCES = {
     n === 1 && names.length <= 2
       ? t("Power on {names}.", { names: names[1] ? t("{a} or {b}", { a: names[0], b: names[1] }) : names[0] })
       : t("Power on {n} of these: {names}.", { n, names: names.join(", ") }),
-  "nothing-replaces": (params: Name) => t("Nothing replaces the pods on {name}.", params),
+  "nothing-replaces": ({ names }: Names) => t("Nothing replaces the pods on {name}.", { name: listed(names) }),
   "pods-keep-running": () => t("Pods keep running."),
   election: () => t("The etcd leader is gone, so the others hold an election."),
   silence: () => t("The first node whose timer runs out asks for votes."),

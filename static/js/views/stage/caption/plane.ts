@@ -7,6 +7,7 @@ import type { Tables } from "../../../core/rows.ts";
 import { type Claim, claim, type Report } from "./claims.ts";
 import { reassurance } from "./customers.ts";
 
+const NAMED_MAX = 3;
 const about = "control-plane";
 
 export function lostQuorum(store: Tables): Report | undefined {
@@ -19,11 +20,13 @@ export function lostQuorum(store: Tables): Report | undefined {
       : connected < quorum
         ? claim("split", { quorum })
         : claim("cannot-save");
-  const name = namesOf(store).workers.find((each) => {
+  const names = namesOf(store).workers.filter((each) => {
     const lost = store.table("lost")[each];
     return lost?.fault === "off" && !lost.recovered;
   });
-  const pods = name ? claim("nothing-replaces", { name }) : claim("pods-keep-running");
+  const pods = names.length
+    ? claim(names.length > NAMED_MAX ? "workers-failed" : "nothing-replaces", { names })
+    : claim("pods-keep-running");
   return { about, level: "warn", happened: [happened], next: [pods, ...wayToQuorum(store)] };
 }
 

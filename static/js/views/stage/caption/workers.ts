@@ -50,7 +50,13 @@ export function reactionTo(store: Tables, workers: string[], apps?: string[]): C
   if (rows.some(({ stalled }) => stalled === "no-controller")) return [claim("no-controller")];
   if (unnoticed.length === rows.length) return [claim("unnoticed", { names })];
   if (unnoticed.length) return [claim("partly-noticed", { names, n: rows.length - unnoticed.length })];
-  if (!waiting.length) {
+  // Apps can have different tolerations, and the wait that matters is that of the ones that are hurt.
+  const waits = waiting.flatMap(({ tolerations, toleration }) =>
+    apps?.every(Boolean) && tolerations
+      ? apps.filter((app) => app in tolerations).map((app) => tolerations[app])
+      : [toleration],
+  );
+  if (!waits.length) {
     const short = Object.entries(store.table("workload")).filter(
       ([, { ready, wanted, system }]) => ready < wanted && !system,
     );
@@ -58,9 +64,10 @@ export function reactionTo(store: Tables, workers: string[], apps?: string[]): C
   }
   const counting = waiting.find(({ stalled }) => !stalled || stalled === "queued");
   if (counting && evicted.length) return [claim("partly-evicted", { names, n: evicted.length })];
-  if (counting) return [claim("waits", { names, ms: counting.toleration ?? 0 })];
+  const ms = Math.min(...waits.map((each) => each ?? Infinity));
+  if (counting) return [ms < Infinity ? claim("waits", { names, ms }) : claim("tolerated", { names })];
   const [{ stalled }] = waiting;
-  return stalled === "too-many" || stalled === "tolerated" ? [claim(stalled, { names })] : [];
+  return stalled && stalled !== "queued" ? [claim(stalled, { names })] : [];
 }
 
 function lossReport(store: Tables, names: string[]): Report | undefined {
@@ -82,6 +89,14 @@ export const awaitedWorkers = (store: Tables): Report | undefined =>
     lostWorkers(store, ({ recovered, phase }) => !recovered && (phase === "unnoticed" || phase === "waiting")),
   );
 
+/** Report a worker that still runs pods, although its Node was deleted. */
+export function unregisteredWorker(store: Tables): Report | undefined {
+  const name = Object.values(store.table("pod")).find(
+    ({ node, runs, system }) => runs && !system && !store.table("node")[node],
+  )?.node;
+  return name ? { level: "warn", happened: [claim("unregistered", { name })], next: [claim("deleted")] } : undefined;
+}
+
 export const evictedWorkers = (store: Tables): Report | undefined =>
   lossReport(
     store,
@@ -95,7 +110,8 @@ export function aftermath(store: Tables, now: number, needsWorker: boolean, sugg
   const name = outage?.nodes.find((each) => lost.includes(each));
   const isNews =
     outage?.end && (name || now - outage.end <= NEWS_MS) && (outage.nodes.length || (outage.failed && !needsWorker));
-  if (!isNews) {
+  // An outage also ends if its customers stop coming, but that's no recovery.
+  if (!isNews || Object.keys(outage.hurt).some((route) => route && !store.table("route")[route]?.rps)) {
     const workers = lostWorkers(store, ({ fault }) => fault !== "booting");
     const names = workers.length ? workers : lost.slice(0, 1);
     return names.length ? { level: "warn", happened: [describeLoss(store, names, true)] } : undefined;

@@ -72,7 +72,7 @@ export function shorten(name: string): string {
 function statusBadge(store: Tables, pod: PodRow, status: PodStatus): string {
   return {
     ok: "",
-    start: t("starting"),
+    start: store.table("lost")[pod.node] ? pod.status : t("starting"),
     unready: t("not ready"),
     pend: pod.unfit ? "Pending" : "",
     // Without a control plane, a crash is never reported.

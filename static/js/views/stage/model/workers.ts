@@ -1,5 +1,6 @@
 // A cluster's workers as rows, grouped by zone where zones matter.
 
+import { appColor } from "../../../cluster/color.ts";
 import { namesOf, SPARE } from "../../../cluster/inventory.ts";
 import { nodeStatus, STATUS_OF_LETTER, statusWord } from "../../../cluster/status.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
@@ -8,7 +9,7 @@ import { isMany } from "../../../cluster/size.ts";
 import { many, number, stopwatch, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { amount, freeOf, units } from "./amounts.ts";
-import { byAge, findShortage, isLeftOut, podKey } from "./pods.ts";
+import { byAge, findShortage, isLeftOut, podKey, shorten } from "./pods.ts";
 import { type Block, type Countdown, present, type Resource, type Row, type Scene, type Span } from "./scene.ts";
 import { diskTag, tagsOf, timeLeft } from "./tags.ts";
 import { followedPod, progress, timersOf } from "./timers.ts";
@@ -101,6 +102,7 @@ function workerRow(
   const shown = [...new Set([...usual, ...pods.filter((pod) => pod.system && culprits.includes(podKey(pod)))])].map(
     toBlock,
   );
+  if (view.explains) shown.push(...strayBlocks(store, name));
   const blocks = store.table("tile")[name] && !has(view, "only") ? lettersAsBlocks(store, name) : shown;
   const capacity = machine[resource];
   const free = node ? node[`allocatable_${resource}`] - node[`requested_${resource}`] : capacity;
@@ -181,7 +183,7 @@ function usageOf(store: Tables, name: string): Span[] {
 
 /** Say what a silent worker is waiting for: to be marked NotReady, and then for its pods to be evicted. */
 function recoveryOf(store: Tables, name: string, hasPods: boolean): { countdown?: Countdown; isOver?: boolean } {
-  const { fault, phase, due, toleration } = store.table("lost")[name];
+  const { fault, phase, due, toleration, tolerations } = store.table("lost")[name];
   if (phase === "empty" || (phase !== "unnoticed" && !hasPods)) return { isOver: true };
   if (phase === "evicted") {
     // Pods that still run don't fade with their worker.
@@ -205,12 +207,27 @@ function recoveryOf(store: Tables, name: string, hasPods: boolean): { countdown?
           then: hasPods && toleration !== null ? t("evicted {span} later", { span: stopwatch(toleration) }) : undefined,
         }
       : {
-          text: (now) => t("Pods evicted in {left}", { left: timeLeft(due, now) }),
+          text: (now) =>
+            new Set(Object.values(tolerations ?? {})).size > 1
+              ? t("First eviction in {left}", { left: timeLeft(due, now) })
+              : t("Pods evicted in {left}", { left: timeLeft(due, now) }),
           term: "evicted",
-          then: t("then replaced"),
         };
   return { countdown: { ...countdown, due, share } };
 }
+
+/** The API has forgotten these pods, but their kubelet was never told to stop them. */
+const strayBlocks = (store: Tables, name: string): Block[] =>
+  Object.entries(store.table("lost")[name]?.strays ?? {}).map(([key, app]) => ({
+    key,
+    name: shorten(app),
+    label: `${app}, ${statusWord("orphan")}`,
+    badge: t("deleted"),
+    status: "orphan",
+    size: 0,
+    marks: ["alive"],
+    color: appColor(store, { ns: key.split("/")[0], app }),
+  }));
 
 /** A large lab only reports one letter for each pod, so its pods have neither names nor sizes. */
 function lettersAsBlocks(store: Tables, name: string): Block[] {

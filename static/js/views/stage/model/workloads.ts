@@ -120,7 +120,11 @@ function statusOf(
       : { text: t("last seen: {count}", { count: `${params.ready}/${params.wanted}` }), term: "quorum" };
   if (stale) return { text: t("thinks {ready} ready", params), level: "warn", term: "phase-ghost" };
   if (old && !has(view, "template"))
-    return { text: t("{fresh} of {wanted} updated", { ...params, fresh: number(updated) }), term: "rollout" };
+    return {
+      text: t("{fresh} of {wanted} updated", { ...params, fresh: number(updated) }),
+      level: ready < wanted ? "warn" : "",
+      term: "rollout",
+    };
   const level = ready >= wanted ? "" : ready ? "warn" : "bad";
   if (has(view, "replicas", "template") || (has(view, "basics") && (level || view.setup.apps?.length)))
     return {
