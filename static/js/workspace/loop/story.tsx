@@ -77,7 +77,10 @@ class Story implements Narrator {
       if (isShown && session.view === "nodes" && !session.overlay) return;
       stop();
       this.loop.story = null;
-      if (this.#showsEvidence) session.why = null;
+      if (this.#showsEvidence) {
+ session.why = null;
+ if (session.panel === "story") session.showTab("");
+ }
       if (isShown) store.past.leave();
     });
   }
