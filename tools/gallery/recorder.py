@@ -82,6 +82,7 @@ class FrameRecorder:
         self.request: dict[str, Any] = {}
         """The latest HTTP request that a command sent."""
         self._receivers: list[str] = []
+        self._printed: list[dict[str, str]] = []
         self._folder: FrameFolder | None = None
 
     def visit(self, lab: Lab, step: Step, phase: str, stop: str) -> dict[str, msgspec.Raw]:
@@ -90,6 +91,7 @@ class FrameRecorder:
         if self._folder is None or self._folder.lab is not lab:
             self._folder = FrameFolder(lab)
             self._folder.subscribe(TOPICS)
+            self._printed = []
         words = " ".join(lesson.structure.view_of(step).figures).split()
         tables = msgspec.to_builtins(self._folder.snapshot())
         fields = {
@@ -98,6 +100,7 @@ class FrameRecorder:
             "readings": _read_controls(lab, lesson, step, phase),
             "calls": _call_services(lab, tables, words),
             "request": {**self.request, "receivers": self._receivers} if self.request else None,
+            "printed": self._printed,
             "pages": {
                 language: {url: _load_page(lab, url, language) for url in words if "://" in url}
                 for language in lesson.languages
@@ -105,10 +108,12 @@ class FrameRecorder:
         }
         frame = {name: msgspec.Raw(msgspec.json.encode(value)) for name, value in fields.items()}
         self.frames[f"{step.id}/{phase}/{stop}".rstrip("/")] = frame
-        if phase == "do" and step.do and step.do.terminal and "replies" in words:
-            # The playthrough adds up all requests, but the figure numbers those of one command.
+        if phase == "do" and step.do and step.do.terminal:
             reply = answer(lab, {"ask": "line", "line": step.do.terminal})
-            self._receivers = reply.get("request", {}).get("receivers", [])
+            self._printed.append({"line": step.do.terminal, "output": reply.get("stdout", "")})
+            if "replies" in words:
+                # The playthrough adds up all requests, but the figure numbers those of one command.
+                self._receivers = reply.get("request", {}).get("receivers", [])
         return frame
 
 

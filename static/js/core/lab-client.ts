@@ -16,6 +16,17 @@ import { type Connection, Socket, newId } from "./socket.ts";
 import { Store } from "./store.ts";
 import { Subscription } from "./subscription.ts";
 
+const OUTPUTS_KEPT = 50;
+
+/** A line that only reads has its `stdout` immediately. A session reports its `command` and its new `lines`. */
+interface Output {
+  line?: string;
+  stdout?: string;
+  request?: object;
+  command?: string;
+  lines?: { text: string }[];
+}
+
 /** As in clusterlab/labs/limits.py. */
 const MESSAGE_BYTES_MAX = 600_000;
 const TRIES_MAX = 10;
@@ -121,9 +132,16 @@ export class Lab {
       this.store.catchUp();
     }
     const answer = await this.order<Answer>(question);
-    const request = "ask" in question && question.ask === "line" && (answer as { request?: object }).request;
-    if (request) this.store.sentRequest = request;
+    if ("ask" in question && (question.ask === "line" || question.ask === "session"))
+      this.#noteOutput({ ...question, ...answer } as Output);
     return answer;
+  }
+
+  #noteOutput({ line, stdout, request, command = "", lines = [] }: Output): void {
+    if (request) this.store.sentRequest = request;
+    if (!line && !lines.length) return;
+    const output = stdout ?? lines.map(({ text }) => text).join("\n");
+    this.store.printed = [...this.store.printed, { line: line ?? command, output }].slice(-OUTPUTS_KEPT);
   }
 
   /** Send a command or a change of pace immediately. It resolves with its id once it has been applied. */

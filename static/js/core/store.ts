@@ -77,6 +77,8 @@ export class Store {
   @tracked accessor follow = "";
   /** The latest HTTP request that this page's terminal sent. */
   @tracked accessor sentRequest: unknown = null;
+  /** What this page's latest commands printed, oldest first. Figures show evidence once it's in here. */
+  @tracked accessor printed: { line: string; output: string }[] = [];
 
   /** Hides the forms and buttons that stand in for kubectl. Set it before the first frame. */
   isTerminalOnly = false;

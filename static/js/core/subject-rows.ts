@@ -15,6 +15,9 @@ export interface ManifestObject {
   name: string;
   replicas?: string;
   image?: string;
+  /** The first container's memory request. */
+  memory?: string;
+  memory_bytes?: number;
 }
 
 export interface DiskContents {
@@ -49,7 +52,7 @@ export interface SubjectRows {
     data: Record<string, string>;
     started: number;
     literals?: Record<string, string>;
-    copies: Record<"from" | "key" | "how" | "at" | "value", string>[];
+    copies: (Record<"from" | "key" | "how" | "at" | "value", string> & { refreshes_at?: number })[];
   };
   secret: Record<"keys" | "readers" | "create_pods" | "read_logs", string[]> & {
     copies: { from: string; at: string; is_old: boolean; is_logged: boolean }[];

@@ -12,6 +12,7 @@ export interface Frame {
   readings: unknown;
   /** The terminal's latest HTTP request. */
   request: unknown;
+  printed?: { line: string; output: string }[];
   /** What a pod gets when it calls a Service, by URL. */
   calls: Record<string, unknown>;
   /** What the lab's browser shows, by language and URL. */

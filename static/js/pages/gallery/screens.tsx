@@ -37,6 +37,7 @@ export async function showScreen(name: string, position: string): Promise<void> 
   player ??= startPlayer(lesson, screen.run);
   Object.assign(player.run, { lesson, state: screen.run });
   player.lab.store.sentRequest = screen.request;
+  player.lab.store.printed = screen.printed ?? [];
   RecordedSocket.latest.play(screen);
   await settle();
 }
