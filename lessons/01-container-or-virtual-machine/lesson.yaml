@@ -3,7 +3,7 @@ number: 1
 minutes: 13
 picture: container-or-vm
 lab: {scenario: ./two-servers.yaml}
-figures: [servers memory]
+figures: [servers systems]
 earned: [container]
 links:
   - docker/get-started/docker-concepts/the-basics/what-is-a-container

@@ -127,7 +127,7 @@ steps:
     after: {light: [registry]}
 
   - id: serve
-    figures: ["browser http://server:8080/ later", layers registry server]
+    figures: [layers registry server, "browser http://server:8080/ later"]
     predict:
       right: b
       outcomes:
@@ -181,7 +181,7 @@ steps:
         not-built: [*push]
 
   - id: swap
-    figures: ["browser http://server:8080/", layers registry server]
+    figures: [layers registry server, "browser http://server:8080/"]
     predict:
       right: b
       outcomes:
@@ -197,24 +197,29 @@ steps:
         old-image: 'container("server/shop").age <= seconds() && container("server/shop").image.endsWith(":1")'
         on-laptop: 'containers("server").size() == 0 && containers("laptop").exists(c, c.image.endsWith(":2"))'
         removed: 'containers("server").size() == 0'
-      progress: [removed]
-      solution: [*remove, *run-new]
+        pulled: 'image("server/shop.local/shop:2").exists && container("server/shop").image.endsWith(":1")'
+      progress: [removed, pulled]
+      solution: [&pull docker -c server pull shop.local/shop:2, *remove, *run-new]
       also:
-        - [docker -c server pull shop.local/shop:2, docker -c server stop shop, docker -c server rm shop, *run-new]
+        - [*remove, *run-new]
+        - [*pull, docker -c server stop shop, docker -c server rm shop, *run-new]
       half:
         no-port: [*remove, docker -c server run -d --name shop shop.local/shop:2]
         no-name: [*remove, docker -c server run -d -p 8080:8080 shop.local/shop:2]
         old-image: [*remove, *run]
         on-laptop: [*remove, docker run -d --name shop -p 8080:8080 shop.local/shop:2]
         removed: [*remove]
+        pulled: [*pull]
     after: {light: [browser]}
 
   - id: sale
     figures: [layers server writable]
+    do: {terminal: docker -c server logs shop, prints: Running on}
     run:
       acts: [docker -c server exec shop sh -c 'echo 3 pairs of shoes > /app/orders']
       for: 1s
       speed: 1
+    after: {}
 
   - id: lose
     figures: [layers server writable]

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { shownLayers, strata } from "../../static/js/state/layers.js";
-import { sharedLayers } from "../../static/js/views/figures/layers-model.ts";
+import { cargoOf, layersByLine } from "../../static/js/views/figures/layers-model.ts";
 
 const layer = (id, size = 1, base = "") => ({ id, label: id, size, base });
 
@@ -28,8 +28,21 @@ test("each layer of a server lies there once, under all that stand on it", () =>
   assert.deepEqual(said, [["python 0-3", "nginx 3-4"], ["flask 0-3"], ["shop 1 0-2", "shop 2 2-3"]]);
 });
 
-test("the registry's images share their layers up to the first difference", () => {
-  const shared = (...images) => sharedLayers(images.map((ids) => [...ids].map((id) => layer(id)))).map(({ id }) => id).join("");
+test("only the missing layers travel", () => {
+  const layers = [
+    { ...layer("debian", 79, "python:3"), state: "exists" },
+    { ...layer("python", 42, "python:3"), state: "done" },
+    { ...layer("flask", 12), state: "exists" },
+    { ...layer("shop.py"), state: "moving" },
+  ];
 
-  assert.deepEqual([shared("abc", "abde"), shared("abc", "abc"), shared("abc", "xbc"), shared("abc")], ["ab", "ab", "", ""]);
+  assert.deepEqual(cargoOf({ layers }).map(({ trip, size }) => [trip, size]), [["arrived", 42], ["skipped", 0], ["moving", 1]]);
+});
+
+test("an instruction that was added since the build has no layer yet", () => {
+  const lines = [["FROM python", "debian"], ["RUN pip install flask", "shop.py"], ["COPY shop.py .", ""], ["CMD python shop.py", ""]];
+
+  const made = layersByLine(lines.map(([text, id]) => ({ text, layer: id })), [layer("debian", 1, "debian"), layer("shop.py")]);
+
+  assert.deepEqual(made.map((each) => each?.id), [undefined, undefined, "shop.py", undefined]);
 });

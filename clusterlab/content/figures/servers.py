@@ -1,9 +1,10 @@
 """`servers [OPTION…] [SERVER…]`: servers without Kubernetes, and their containers.
 
 It's a preset of the stage, on which containers and virtual machines are as wide as their memory, with or without the
-option `memory`. `users` adds the customers' traffic. Two options draw a separate diagram instead.
+option `memory`. `users` adds the customers' traffic. Three options draw a separate diagram instead.
 `libraries` compares the library versions that each app requires with the ones that it finds. `kernel` shows the
-kernel that a server's containers share, and each virtual machine's own.
+kernel that a server's containers share, and each virtual machine's own. `systems` shows the same for
+operating systems, and gives each thing an area as large as its memory.
 To highlight the containers that get traffic, use the name `serving`.
 The name `system` highlights the kernel, or the memory that the operating system uses.
 
@@ -30,9 +31,9 @@ def _shows(tables: Tables, words: Sequence[str]) -> Iterator[str]:
             yield f"pod/{row['name']}"
     if "users" in words:
         yield from ("users", "serving")
-    if "memory" in words or "kernel" in words:
+    if {"memory", "kernel", "systems"} & set(words):
         yield "system"
-    if "memory" in words:
+    if "memory" in words or "systems" in words:
         yield from (name for name, row in tables.get("vm", {}).items() if row["host"] in servers)
 
 

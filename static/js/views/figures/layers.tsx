@@ -1,19 +1,19 @@
 // The `layers` figure: an image is built from a Dockerfile, pushed to a registry, and pulled by a server.
 
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { PageFrame } from "../../browser/frame.js";
+import { wrappable } from "../../cluster/labels.tsx";
 import type { Rows, Tables } from "../../core/rows.ts";
 import type { Layer } from "../../core/subject-rows.ts";
 import { shownLayers, strata } from "../../state/layers.js";
 import { number, t } from "../../words.js";
-import { sum } from "../stage/model/scene.ts";
 import { Container, containersOn, type KeyedContainer } from "./container.tsx";
-import { Diagram, type Wire } from "./kit/diagram.tsx";
+import { Diagram } from "./kit/diagram.tsx";
 import { Glyph } from "./kit/glyph.tsx";
 import { Machine } from "./kit/machine.tsx";
-import { Card, Chip, Columns, Note, Stack, Title } from "./kit/parts.tsx";
+import { Card, Chip, Note, Stack, Thing, Title } from "./kit/parts.tsx";
 import { type FigureProps, nameOf, useView } from "./kit/view.ts";
-import { sharedLayers } from "./layers-model.ts";
+import { cargoOf, identityOf, layersByLine } from "./layers-model.ts";
 import styles from "./layers.module.css";
 
 export const topics = ["workstation"];
@@ -22,12 +22,12 @@ const MB = 1e6;
 const DEFAULT_PARTS = ["dockerfile", "image", "registry", "server"];
 const COLORS = ["l-2", "l-4", "l-0", "l-3", "l-1", "l-5"];
 const REGISTRY_NAMES_MAX = 3;
-const ID_LENGTH = 4;
 const WORKSTATION = "workstation";
 
 interface Image {
   key: string;
   layers: Layer[];
+  tag?: string;
   container?: KeyedContainer;
 }
 
@@ -47,16 +47,19 @@ const dockerTables = (store: Tables): Tables =>
     ? store
     : ({ table: (name: string) => store.table("workstation")[name] ?? {} } as Tables);
 
-/** Layers with the same label have the same color in every image. */
-function useTone(): (layer?: Layer) => Record<string, string> {
+/** A layer has the same color wherever it is, and a changed layer gets a new one. */
+function useColor(): (layer: Layer) => string {
   const tables = dockerTables(useView().store);
   const layers: Layer[] = [
-    ...Object.values(tables.table("registry")).flatMap((row) => shownLayers(row.layers)),
-    ...Object.values(tables.table("image")).flatMap((row) => layersOf(tables, row.server, row.layers)),
-    ...Object.values(tables.table("work")).flatMap((row) => shownLayers(row.layers)),
+    ...Object.values(tables.table("image"))
+      .sort((a, b) => a.created - b.created)
+      .flatMap((row) => layersOf(tables, row.server, row.layers)),
+    ...[...Object.values(tables.table("registry")), ...Object.values(tables.table("work"))].flatMap((row) =>
+      shownLayers(row.layers),
+    ),
   ];
-  const labels = [...new Set(layers.map(({ label }) => label))];
-  return (layer) => ({ "--tone": `var(--${layer ? COLORS.at(labels.indexOf(layer.label) % COLORS.length) : "card"})` });
+  const known = [...new Set(layers.map(identityOf))];
+  return (layer) => `var(--${COLORS.at(known.indexOf(identityOf(layer)) % COLORS.length)})`;
 }
 
 export default function LayersFigure({ words }: FigureProps): VNode {
@@ -68,8 +71,15 @@ export default function LayersFigure({ words }: FigureProps): VNode {
   const has = (part: string) => (words.length ? words : DEFAULT_PARTS).includes(part);
   const built = latestImage(tables, builder);
   const [fileName = "", source] = Object.entries(tables.table("file")).find(([, row]) => !row.lines) ?? [];
+  const colorOf = useColor();
+  const lines =
+    has("later") && !tables.table("work")[`${builder}/build`] ? undefined : tables.table("file").Dockerfile?.lines;
+  const made = layersByLine(lines ?? [], built?.layers ?? []);
+  const wires = made.map(
+    (layer, i) => layer && { from: `line ${i}`, to: layer.id, color: colorOf(layer), hasArrow: true, share: 0.1 },
+  );
   const local = ["code", "page", "dockerfile", "image"].some(has) && (
-    <div class={styles.local}>
+    <Diagram class={styles.local} wires={wires}>
       {has("code") && source && (
         <Stack names={["code"]}>
           <Title icon={<Glyph name="file" />} name={fileName} />
@@ -82,223 +92,203 @@ export default function LayersFigure({ words }: FigureProps): VNode {
           <PageFrame html={source.text.split('"""')[1] ?? ""} visit={0} onOpen={() => {}} />
         </Stack>
       )}
-      {has("dockerfile") && (
-        <Dockerfile
-          lines={
-            has("later") && !tables.table("work")[`${builder}/build`]
-              ? undefined
-              : tables.table("file").Dockerfile?.lines
-          }
-          layers={built?.layers}
-        />
-      )}
+      {has("dockerfile") && <Dockerfile lines={lines} made={made} />}
       {has("image") &&
         (built ? (
-          <Stack names={["image"]}>
-            <span>
-              <Note>{t("image")}</Note> <b>{built.key}</b>
-            </span>
-            <Layers images={[built]} />
-          </Stack>
+          <Thing names={["image"]} class={styles.image}>
+            <Layers images={[built]} hasSizes={!has("registry")} hasKind />
+          </Thing>
         ) : (
           <Card names={["image"]} isVacant>
             {t("no image yet")}
           </Card>
         ))}
-    </div>
+    </Diagram>
   );
-  const transfer = (key: string, verb: string) => describeTransfer(tables, key, verb, store.settings.opened ?? 0);
+  // What the lab's setup transferred doesn't count, and a newer build makes a transfer old news.
+  const transfer = (key: string) => {
+    const works = tables.table("work");
+    return works[key]?.since >= Math.max(store.settings.opened ?? 0, works[`${builder}/build`]?.since ?? 0)
+      ? works[key]
+      : undefined;
+  };
   return (
-    <Diagram
-      class={styles.pipeline}
-      wires={[
-        { from: "builder", to: "registry", ...transfer(`${builder}/push`, "push") },
-        { from: "registry", to: "target", ...transfer(`${target}/pull`, "pull") },
-      ]}
-    >
+    <div class={styles.pipeline}>
       {local &&
         (servers.length ? (
-          <Machine name={builder} end="builder" class={styles.host}>
+          <Machine name={builder} class={styles.host}>
             {local}
           </Machine>
         ) : (
-          <Card end="builder" class={styles.host}>
+          <Card class={styles.host}>
             <Title icon={<Glyph name="laptop" />} name={t("Your computer")} />
             {local}
           </Card>
         ))}
       {has("registry") && (
-        <Registry
-          images={Object.values(tables.table("registry")).slice(-REGISTRY_NAMES_MAX)}
-          base={built?.layers.find(({ base }) => base)}
-        />
+        <Leg verb={local && "push"} work={transfer(`${builder}/push`)}>
+          <Registry
+            images={Object.values(tables.table("registry")).slice(-REGISTRY_NAMES_MAX)}
+            base={built?.layers.find(({ base }) => base)}
+          />
+        </Leg>
       )}
-      {has("server") && servers.length > 0 && <Target server={target} showsEmpty={has("writable")} />}
-    </Diagram>
+      {has("server") && servers.length > 0 && (
+        <Leg verb={has("registry") && "pull"} work={transfer(`${target}/pull`)}>
+          <Target server={target} showsEmpty={has("writable")} hasSizes={!has("registry")} />
+        </Leg>
+      )}
+    </div>
   );
 }
 
 function latestImage(tables: Tables, server: string): Image | undefined {
   const work = tables.table("work")[`${server}/build`];
-  if (work && !work.done) return { key: t("building…"), layers: layersIn(work, ["done", "cached", "exists"]) };
+  if (work && !work.done)
+    return { key: server, tag: t("building…"), layers: layersIn(work, ["done", "cached", "exists"]) };
   const [latest] = imagesOn(tables, server).sort((a, b) => b.created - a.created);
-  return latest && { key: latest.names[0], layers: layersOf(tables, server, latest.layers) };
+  return latest && { key: server, tag: latest.names[0], layers: layersOf(tables, server, latest.layers) };
 }
 
-/** A push or a pull shows what it transferred, until other work starts. The lab's setup doesn't count. */
-function describeTransfer(tables: Tables, key: string, verb: string, opened: number): Partial<Wire> {
-  const work = tables.table("work")[key];
-  const isLatest =
-    work?.since >= opened && Object.values(tables.table("work")).every((other) => other.since <= work.since);
-  const layers = isLatest ? layersIn(work, ["done", "moving"]) : [];
-  const cargo = layers.length > 1 ? megabytes(sum(layers.map(({ size }) => size))) : layers[0]?.label;
-  return {
-    state: work && !work.done ? "flowing" : "connected",
-    hasArrow: true,
-    isStraight: true,
-    label: (
-      <span>
-        {verb}
-        {cargo && (
-          <>
-            <br />
-            <b>{cargo}</b>
-          </>
-        )}
-      </span>
-    ),
-  };
+/** A place, and the way to it. Each layer has a lane at its own height, and only the missing ones travel. */
+function Leg({
+  verb,
+  work,
+  children,
+}: {
+  verb: string | false;
+  work?: Rows["work"];
+  children: ComponentChildren;
+}): VNode {
+  const colorOf = useColor();
+  return (
+    <div class={styles.leg}>
+      {verb && (
+        <div class={styles.lanes} role="group" aria-label={verb} data-idle={!work || undefined}>
+          <b>{verb}</b>
+          {!work && <div class={styles.lane} />}
+          {work &&
+            cargoOf(work)
+              .reverse()
+              .map((layer) => (
+                <div
+                  key={layer.id}
+                  class={styles.lane}
+                  style={{ "--tone": colorOf(layer) }}
+                  data-trip={layer.trip}
+                  data-base={layer.base || undefined}
+                >
+                  <span class="unseen">{layer.label}: </span>
+                  {layer.trip === "skipped" ? <Note>{t("already there")}</Note> : <b>{megabytes(layer.size)}</b>}
+                </div>
+              ))}
+        </div>
+      )}
+      {children}
+    </div>
+  );
 }
 
-/** Each instruction has the color of the layer that it made. */
-function Dockerfile({ lines, layers = [] }: { lines: Rows["file"]["lines"]; layers?: Layer[] }): VNode {
-  const toneOf = useTone();
+function Dockerfile({ lines, made }: { lines: Rows["file"]["lines"]; made: (Layer | undefined)[] }): VNode {
+  const colorOf = useColor();
   return (
     <Stack names={["dockerfile"]} class={styles.dockerfile}>
       <Title icon={<Glyph name="file" />} name="Dockerfile" />
       {lines?.length === 0 && <Note level="warn">{t("Docker can’t read this file yet.")}</Note>}
-      {lines?.map(({ text, layer }, i) => (
-        <Chip
-          key={i}
-          class={styles.layer}
-          style={toneOf(layers.find(({ id, base }) => (text.startsWith("FROM") ? base : id === layer)))}
-        >
-          <code>{text}</code>
-        </Chip>
+      {lines?.map(({ text }, i) => (
+        <code key={i} data-end={`line ${i}`} style={{ "--tone": made[i] ? colorOf(made[i]) : "transparent" }}>
+          {text}
+        </code>
       ))}
     </Stack>
   );
 }
 
-/** A layer that images share is drawn once, below all of them. Layers with the same label show their IDs. */
-function Layers({ images }: { images: Image[] }): VNode {
-  const toneOf = useTone();
-  const { rows } = arrange(images);
+interface Options {
+  hasSizes?: boolean;
+  hasKind?: boolean;
+  /** Draws a container's writable layer even if it has no files. */
+  showsEmpty?: boolean;
+}
+
+/** A layer that images share is drawn once, below all of them. Each stack ends in its container or its tag. */
+function Layers({ images, hasSizes, hasKind, showsEmpty }: Options & { images: Image[] }): VNode {
+  const colorOf = useColor();
+  const { columns, rows } = arrange(images);
   return (
-    <Columns class={styles.layers}>
+    <div class={styles.layers}>
+      {columns.map(({ key, tag = "", container, layers }, i) => (
+        <div key={key} class={styles.top} style={{ gridArea: `1 / ${i + 1} / ${rows.length - layers.length + 2}` }}>
+          {container ? (
+            <Container row={container} form="open">
+              {(container.own.length > 0 || showsEmpty) && (
+                <Chip isVacant>
+                  <Note>{t("writable layer")}</Note> {container.own.length > 0 && <Glyph name="file" />}
+                  <b>{container.own.map(nameOf).join(", ")}</b>
+                </Chip>
+              )}
+            </Container>
+          ) : (
+            <span title={tag}>
+              {hasKind && <Note>{t("image")}</Note>}{" "}
+              {wrappable((hasKind ? tag : nameOf(tag)).replace(/@sha256:(\w{4}).*/, "@$1…"))}
+            </span>
+          )}
+        </div>
+      ))}
       {rows.flatMap((row, height) =>
         row.map(({ layer, from, to }) => (
-          <Chip
-            key={`${layer.id} ${from}`}
+          <div
+            key={`${identityOf(layer)} ${from}`}
             class={styles.layer}
-            style={{ ...toneOf(layer), gridArea: `${rows.length - height} / ${from + 1} / auto / ${to + 1}` }}
+            style={{
+              "--tone": colorOf(layer),
+              gridArea: `${rows.length - height + 1} / ${from + 1} / auto / ${to + 1}`,
+            }}
+            title={`${layer.label}, ${megabytes(layer.size)}`}
+            data-end={layer.id}
+            data-base={layer.base || undefined}
             data-layer
           >
-            <b>{layer.label}</b>{" "}
-            {row.some((other) => other.layer.id !== layer.id && other.layer.label === layer.label) ? (
-              <code>{layer.id.slice(0, ID_LENGTH)}</code>
-            ) : (
-              <Note>{megabytes(layer.size)}</Note>
-            )}
-          </Chip>
+            <b>{layer.label}</b> {hasSizes && <span>{megabytes(layer.size)}</span>}
+          </div>
         )),
       )}
-    </Columns>
+    </div>
   );
 }
 
 /** The base image came from the registry, so it's there before anything is pushed. */
 function Registry({ images, base }: { images: Rows["registry"][]; base?: Layer }): VNode {
-  const toneOf = useTone();
-  const stacks: Layer[][] = images.map(({ layers }) => shownLayers(layers));
-  const shared = stacks.length ? sharedLayers(stacks) : base ? [base] : [];
+  const stacks = images.map(({ name, layers }): Image => ({ key: name, tag: name, layers: shownLayers(layers) }));
   return (
-    <Card names={["registry"]} end="registry" class={styles.registry}>
+    <Card names={["registry"]} class={styles.host}>
       <Title icon={<Glyph name="cloud" />} name={t("registry")} data-term="registry" />
-      {images.map(({ name }, i) => {
-        const shown = stacks[i].slice(shared.length);
-        const top = shown.at(-1);
-        return (
-          <div key={name} title={name}>
-            <b>{nameOf(name).replace(/@sha256:(\w{4}).*/, "@$1…")}</b>
-            {top && (
-              <Chip class={styles.layer} style={toneOf(top)}>
-                {top.label} <code>{top.id.slice(0, ID_LENGTH)}</code>
-              </Chip>
-            )}
-            {shown
-              .slice(0, -1)
-              .map((layer) => <i key={layer.id} style={toneOf(layer)} />)
-              .reverse()}
-          </div>
-        );
-      })}
-      {shared.length > 0 && (
-        <div class={styles.shared}>
-          {shared
-            .map((layer) => (
-              <Chip key={layer.id} class={styles.layer} style={toneOf(layer)}>
-                {layer.label}
-              </Chip>
-            ))
-            .reverse()}
-        </div>
-      )}
+      <Layers images={stacks.length || !base ? stacks : [{ key: "", layers: [base] }]} />
     </Card>
   );
 }
 
-function Target({ server, showsEmpty }: { server: string; showsEmpty: boolean }): VNode {
+function Target({ server, ...options }: Options & { server: string }): VNode {
   const { store } = useView();
-  const images: Image[] = [
-    ...containersOn(store, server).map((container) => ({
-      key: container.key,
-      container,
-      layers: layersOf(store, server, container.layers),
-    })),
+  const builtAt = (layers: string[]) =>
+    Object.values(store.table("image")).find((row) => row.layers.at(-1) === layers.at(-1))?.created ?? 0;
+  // The newest image is next to the lanes, and stays there when its container starts.
+  const images = [
+    ...containersOn(store, server).map((container) => ({ key: container.key, container, layers: container.layers })),
     ...imagesOn(store, server)
       .filter((row) => !row.containers)
-      .map((row) => ({ key: row.names[0], layers: layersOf(store, server, row.layers) })),
-  ];
-  if (!images.length)
-    return (
-      <Machine name={server} end="target" class={styles.host}>
-        <Card isVacant>{t("nothing installed")}</Card>
-      </Machine>
-    );
+      .map(({ names: [tag], layers }) => ({ key: tag, tag, layers })),
+  ]
+    .sort((a, b) => builtAt(b.layers) - builtAt(a.layers))
+    .map((each): Image => ({ ...each, layers: layersOf(store, server, each.layers) }));
   return (
     <Machine
       name={server}
-      end="target"
       class={styles.host}
-      note={t("{n} MB on disk", { n: number(store.table("server")[server].disk / MB) })}
+      note={options.hasSizes && t("{n} MB on disk", { n: number(store.table("server")[server].disk / MB) })}
     >
-      <Columns class={styles.layers}>
-        {arrange(images).columns.map(({ key, container }) =>
-          container ? (
-            <Container key={key} row={container} form="open">
-              {(container.own.length > 0 || showsEmpty) && (
-                <Chip isVacant>
-                  <Note>{t("writable layer")}</Note> <b>{container.own.map(nameOf).join(", ")}</b>
-                </Chip>
-              )}
-            </Container>
-          ) : (
-            <div key={key} />
-          ),
-        )}
-      </Columns>
-      <Layers images={images} />
+      {images.length ? <Layers images={images} {...options} /> : <Card isVacant>{t("nothing installed")}</Card>}
     </Machine>
   );
 }

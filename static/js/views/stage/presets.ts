@@ -92,9 +92,9 @@ const SHOWS: Record<string, Layer[]> = {
   containers: ["containers"],
 };
 
-/** Return whether a figure is part of the stage. Two options of `servers` draw a diagram of their own instead. */
+/** Return whether a figure is part of the stage. Some options of `servers` draw a diagram of their own instead. */
 export const isOnStage = ([name, ...words]: string[]): boolean =>
-  name in PRESETS && !(name === "servers" && words.some((word) => word === "libraries" || word === "kernel"));
+  name in PRESETS && !(name === "servers" && words.some((word) => ["libraries", "kernel", "systems"].includes(word)));
 
 /** Merge some figures, each a name and its arguments, into one setup. */
 export function setupOfFigures(figures: string[][]): Setup {
