@@ -37,7 +37,7 @@ steps:
   - id: launch
     start: new
     lab: {scenario: default, adds: ./own-shop.yaml}
-    figures: [stage workers addresses customers shop, &page "browser http://shop.local/ plain"]
+    figures: [close-up shop, &page "browser http://shop.local/ plain"]
     do:
       control: terminal
       draft: kubectl run shop --image=___
@@ -87,7 +87,7 @@ steps:
     run: {for: 10m, speed: 100}
 
   - id: hats
-    figures: [stage workers customers shop, *page]
+    figures: [close-up shop, *page]
     do:
       control: terminal
       speed: 2

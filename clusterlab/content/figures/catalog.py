@@ -13,6 +13,7 @@ from simulation.projection.deltas import Tables
 NAMES = (
     "browser",
     "capacity",
+    "close-up",
     "config",
     "control-loop",
     "control-plane",

@@ -11,6 +11,7 @@ export interface Figure {
 
 export const CATALOG: Record<string, () => Promise<Figure>> = {
   browser: () => import("./browser.tsx"),
+  "close-up": () => import("./close-up.tsx"),
   config: () => import("./config.tsx"),
   "control-loop": () => import("./control-loop.tsx"),
   drain: () => import("./drain.tsx"),
