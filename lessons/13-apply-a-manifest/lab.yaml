@@ -1,4 +1,4 @@
-# The shop without web, which the learner deploys from these files. One web pod can serve about 30 requests/s.
+# The shop without web, which the learner deploys from these files. Its CPU limit lets a web pod serve 30 requests/s.
 empty: true
 load: {shop.local/: 15}
 files:
@@ -19,6 +19,7 @@ files:
             - name: web
               image: shop.local/v2/web:2.0
               resources:
+                limits: {cpu: 150m}
                 requests:
                   memory: 128Mi
               readinessProbe:

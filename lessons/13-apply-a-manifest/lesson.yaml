@@ -95,6 +95,9 @@ steps:
     after: {light: [deployment/web]}
 
   - id: keep
+    # The teammate's change stays covered until the learner finds it.
+    figures: [manifest web.yaml later, traffic plain web]
+    explanations: never
     controls: [apply]
     do:
       control: editor web.yaml
@@ -122,7 +125,6 @@ steps:
       speed: 8
 
   - id: compare
-    # The figure doesn't compare memory, so it mustn't claim that the file and the cluster match.
     figures: [manifest web.yaml later, traffic plain web]
     explanations: never
     do:
@@ -167,6 +169,7 @@ steps:
   - id: your-turn
     figures: [manifest app.yaml later]
     challenge:
+      reveals: '/(cart|pay):2\.1'
       hints_done:
         - 'file("app.yaml").contains(":2.1")'
 

@@ -35,7 +35,7 @@ steps:
     controls: [cpu, image, port]
     do:
       speed: 3
-      goal: 'pods("cart").exists(p, p.restarts > 0 && log(p.name).contains("FATAL"))'
+      goal: 'pods("cart").exists(p, p.restarts > 0 && p.status != "Running" && log(p.name).contains("FATAL"))'
       near:
         no-node: 'pods("cart").exists(p, p.reserved > 2000)'
         no-image: 'pods("cart").exists(p, p.status in ["ErrImagePull", "ImagePullBackOff"])'
@@ -97,7 +97,7 @@ steps:
         other: '!deployment("pay").image.matches("^shop.lcoal/|^shop.local/v2/pay(:2[.][01]|:latest)?$")'
       solution: ["kubectl set image deploy/pay pay=shop.local/v2/pay:2.1"]
       also:
-        - ["kubectl set image deploy/pay pay=shop.local/v2/pay:2.0"]
+        - [kubectl describe pod -l app=pay, "kubectl set image deploy/pay pay=shop.local/v2/pay:2.0"]
       half:
         typo: ["kubectl set image deploy/pay pay=shop.lcoal/v2/pay:2.0"]
         other: ["kubectl set image deploy/pay pay=shop.local/v2/pay:v2.0"]

@@ -1,7 +1,8 @@
 """`manifest FILE`: the Deployments and Services in one of the terminal's files, each beside its live object.
 
 Differences are marked. An object that was applied, but is no longer in the file, stays in the picture. `file`
-highlights the file. The option `later` hides the live images until the step shows its `explanations`.
+highlights the file. The option `later` covers a live image or memory request that differs, until a command prints it
+or the step shows its `explanations`.
 
 `manifest BASE OVERLAY…` takes the folders of kustomizations instead. It shows what each overlay changes in the
 base's Deployment, above the live Deployment. A folder's name highlights it.

@@ -1,16 +1,19 @@
 """The `manifest` table: the Deployments and Services that the terminal's files describe.
 
 `File/NAME` is a YAML file, and `Folder/NAME` is what a kustomization builds. Their `objects` is null if they have
-an error. `Applied` lists the live objects that `kubectl apply` has written.
+an error. `Applied` lists the live objects that `kubectl apply` has written, and `Live` has each Deployment's
+memory request.
 """
 
 from contextlib import suppress
 from functools import lru_cache
 from typing import Any
 
+from simulation.formats.quantities import format_binary_si, parse_quantity
 from simulation.formats.yaml_loader import LoadError, load_values
 from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kube.api.patches.managed_fields import LAST_APPLIED
+from simulation.kube.objects.workload import Deployment
 from simulation.kube.world import World
 from simulation.kubectl.kustomize.build import NAMES, build_kustomization
 from simulation.projection.deltas import Row, Rows
@@ -29,9 +32,16 @@ def read(world: World) -> Rows:
         for each in user_objects(world.store.list(kind))
         if LAST_APPLIED in each.metadata.annotations
     )
+    live = (
+        {"ns": each.metadata.namespace, "name": each.metadata.name}
+        | _memory(requests.written.get("memory") or format_binary_si(requests.memory))
+        for each in user_objects(world.store.list(Deployment))
+        for container in each.spec.template.spec.containers[:1]
+        if (requests := container.resources.requests).memory is not None
+    )
     files = [each for each in world.outside.files.items() if each[0].endswith((".yaml", ".yml"))]
     rows = _parse(tuple(files[:SUBJECT_ROWS_MAX]))
-    return rows | {"Applied": {"objects": first_few(applied)}}
+    return rows | {"Applied": {"objects": first_few(applied)}, "Live": {"objects": first_few(live)}}
 
 
 @lru_cache(maxsize=32)
@@ -59,13 +69,22 @@ def _summarize(manifest: Any) -> Row:
         value = _field(manifest, *path)
         return "" if value is None else shorten(str(value))
 
+    container = ("spec", "template", "spec", "containers", 0)
     return {
         "kind": text("kind"),
         "ns": text("metadata", "namespace") or "default",
         "name": text("metadata", "name"),
         "replicas": text("spec", "replicas"),
-        "image": text("spec", "template", "spec", "containers", 0, "image"),
+        "image": text(*container, "image"),
+        **_memory(text(*container, "resources", "requests", "memory")),
     }
+
+
+def _memory(request: str) -> Row:
+    try:
+        return {"memory": shorten(request), "memory_bytes": float(parse_quantity(request))}
+    except (ValueError, ArithmeticError):
+        return {}
 
 
 def _field(value: Any, *path: str | int) -> Any:

@@ -1,5 +1,6 @@
 """The `startup` table: the startup stage that each pod has reached, and what its events and logs say."""
 
+import re
 from collections.abc import Iterator
 
 from simulation.kernel.units import Instant
@@ -17,6 +18,8 @@ NOTE = "ClusterLab note"
 STARTING = ("PodInitializing", "ContainerCreating")
 """Reasons for waiting that aren't failures."""
 PULL_FAILURES = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
+ECHOES = ("Error: Err", "Error: Image", "Error: InvalidImageName", "Back-off pulling")
+"""Events that only repeat the pod's status."""
 
 
 def read(world: World) -> Rows:
@@ -93,10 +96,15 @@ def _is_unschedulable(pod: Pod) -> bool:
 
 def _main_event(events: list[EventRow], is_healthy: bool) -> str:
     """Return the first sentence of the latest event, or of a troubled pod's latest warning."""
-    # An event such as "Error: ErrImagePull" only repeats the pod's status.
-    useful = [each for each in events if not each.message.startswith("Error: ")] or events
+    useful = [each for each in events if not each.message.startswith(ECHOES)] or events
     warnings = [each for each in useful if each.type == "Warning" and not is_healthy]
-    return shorten((warnings or useful)[-1].message.partition(". ")[0]) if useful else ""
+    return _gist((warnings or useful)[-1].message) if useful else ""
+
+
+def _gist(message: str) -> str:
+    """A chain of wrapped errors starts with what failed, and ends with the cause."""
+    sentence = re.split(r"\. | in pod ", message)[0]
+    return shorten(re.sub(r": .+: ", ": … ", sentence))
 
 
 def _logs(world: World, pod: Pod, status: ContainerStatus | None) -> Row:

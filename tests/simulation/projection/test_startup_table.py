@@ -42,7 +42,7 @@ def test_a_stuck_pod_shows_its_stage_and_the_event_or_log_that_explains_it():
     assert [each["exit_code"] for each in stuck] == [None, None, 1]
     assert all(each["is_stuck"] for each in stuck)
     assert huge["event"].endswith("Insufficient cpu") and huge["log"] is None
-    assert typo["event"].startswith("Failed to pull image")
+    assert typo["event"].startswith("Failed to pull image") and typo["event"].endswith("not found")
     assert (init["init_container"], init["log"]) == ("check", ["no database"])
     assert init["stages"][-1]["detail"] == "1/2"
 
