@@ -57,6 +57,7 @@ steps:
     after: {light: [pod/web]}
 
   - id: everyone
+    explanations: always
     figures: *opening
     do:
       control: terminal
@@ -97,7 +98,7 @@ steps:
       slips: {quotes: 'kubectl create (configmap|cm) [^"'']*=10% OFF'}
       solution: ['kubectl create configmap sale --from-literal=BANNER="10% OFF"']
       also:
-        - ["echo -n '10% OFF' > BANNER", kubectl create configmap sale --from-file=BANNER]
+        - [kubectl describe pod -l app=mail, "echo -n '10% OFF' > BANNER", kubectl create configmap sale --from-file=BANNER]
       half:
         key: ['kubectl create configmap sale --from-literal=SUBJECT="10% OFF"']
         edited: [kubectl create configmap sale --from-literal=BANNER=Hello]
@@ -106,8 +107,7 @@ steps:
     after: {light: [stages]}
 
   - id: connect
-    # The labels on the lines would give away the next prediction.
-    explanations: never
+    explanations: always
     do:
       control: editor web-env.yaml
       former_file: web.yaml
@@ -144,6 +144,7 @@ steps:
     after: {light: [pod/web]}
 
   - id: mount
+    # The labels on the pipes would give away the next prediction.
     explanations: never
     say: {light: [pod/web]}
     do:

@@ -87,7 +87,6 @@ steps:
     do:
       terminal: kubectl get secret db -o yaml
       prints: 'Ymx1ZS10ZWFwb3QtNDI='
-      values: {text: 'object("Secret", "db").data.password'}
 
   - id: decode
     figures: [secret db as=anyone web]
@@ -99,7 +98,7 @@ steps:
         b: 'env("web", "DB_PASSWORD") != "blue-teapot-42"'
         c: 'object("Secret", "db").data.password == "Ymx1ZS10ZWFwb3QtNDI=" && env("web", "DB_PASSWORD") == "blue-teapot-42"'
     do:
-      terminal: echo {look.text} | base64 -d
+      terminal: echo Ymx1ZS10ZWFwb3QtNDI= | base64 -d
     after: {light: [secret/db]}
 
   - id: sandbox
@@ -155,7 +154,7 @@ steps:
         name: '!object("Secret", "sandbox/payments").exists && objects("Secret", "", "sandbox").size() > 1'
       solution: [kubectl create secret generic payments --from-literal=token=test-only -n sandbox]
       also:
-        - [echo -n 1234 > token, kubectl -n sandbox create secret generic payments --from-file=token]
+        - [kubectl describe pod bill -n sandbox, echo -n 1234 > token, kubectl -n sandbox create secret generic payments --from-file=token]
       half:
         key: [kubectl create secret generic payments --from-literal=CARD_API=test-only -n sandbox]
         namespace: [kubectl create secret generic payments --from-literal=token=test-only]
@@ -165,6 +164,10 @@ steps:
   - id: recap
     explanations: never
     figures: [secret db as=mina web sandbox/peek]
+    do:
+      terminal: >-
+        kubectl patch secret db -p '{"stringData":{"password":"red-kettle-7"}}'
+    after: {light: [pod/web]}
     rule: {about: sandbox/say}
 
   - id: your-turn

@@ -27,10 +27,10 @@ def test_only_a_pod_that_mina_creates_leaks_the_password(visit: Visit) -> None:
     expect(learner.column).not_to_have_attribute("data-at", "audit/do")
 
     expect(learner.column).to_have_attribute("data-at", "log/do")
-    expect(page.locator("[data-from^=app][data-to=user]")).to_have_count(0)
+    expect(page.locator("[data-to=user]")).to_have_count(0)
     learner.visitor.enter_command("kubectl logs peek --as mina")
 
-    expect(page.locator("[data-from^=app][data-to=user]")).to_contain_text("Printed in the log")
+    expect(page.locator("[data-end=user]")).to_contain_text("blue-teapot-42")
     page.get_by_role("button", name="Continue").click()
     expect(learner.column).to_have_attribute("data-at", "lock/do")
-    expect(page.locator("[data-from^=app][data-to=user]")).to_contain_text("Printed in the log")
+    expect(page.locator("[data-end=user]")).to_contain_text("blue-teapot-42")

@@ -1,7 +1,7 @@
 """`config CONFIGMAP KEY WORKLOAD…`: one key of a ConfigMap, and the value that each pod holds.
 
-Each pod shows how it got the value: as a variable, in a mounted folder, or with `subPath`. While the step
-shows its `explanations`, the lines also say which values are kept up to date.
+Each pod shows how it got the value: as a variable, in a mounted folder, or with `subPath`. A mounted folder stays
+connected, and counts down to its next refresh. The other two are cut off from the ConfigMap.
 """
 
 from collections.abc import Sequence

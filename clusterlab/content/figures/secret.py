@@ -1,6 +1,7 @@
 """`secret NAME [OPTION…] WORKLOAD…`: a Secret, the workloads that hold its value, and the ways from it to a user.
 
-The value itself is never shown. Write a workload outside `default` as NAMESPACE/NAME: its namespace is drawn too,
+The value is drawn as a key, and is only spelled out once the learner's own terminal has printed it.
+Write a workload outside `default` as NAMESPACE/NAME: its namespace is drawn too,
 with its own Secret of that name. A value in a pod's log is only marked while the step shows its `explanations`.
 
 - `as=USER` adds a user whom a RoleBinding names. `as=anyone` adds a stranger with a copy of the Secret's YAML.

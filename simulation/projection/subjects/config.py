@@ -40,7 +40,7 @@ def read(world: World) -> Rows:
         run = world.kubelets.run_of(pod)
         if run and (running := [each for each in run.own_runs() if each.stage == "running"]):
             copies = (
-                describe_copy(copy) | {"value": shorten(copy.value)}
+                describe_copy(copy) | {"value": shorten(copy.value)} | _refresh(world, run, copy)
                 for each in running
                 for copy in chain(
                     list_copies(world, run, each, "ConfigMap"), _orphans(world, run, each)
@@ -53,6 +53,13 @@ def read(world: World) -> Rows:
                 "literals": {shorten(e.name): shorten(e.value) for e in first_few(literals)},
             }
     return rows
+
+
+def _refresh(world: World, run: PodRun, copy: Copy) -> Row:
+    """Return when the kubelet will rewrite a file, if it's out of date."""
+    stale = (e for e in run.shown or () if (e.kind, e.name) == ("ConfigMap", copy.source))
+    due = [each.until for each in stale if each.until and each.until > world.now]
+    return {"refreshes_at": min(due)} if due and copy.how == "folder" else {}
 
 
 def describe_copy(copy: Copy) -> Row:

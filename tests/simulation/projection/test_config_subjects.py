@@ -52,6 +52,24 @@ def test_a_pod_holds_old_config_values_except_in_a_mounted_folder():
     assert "open-sesame" not in str(rows)
 
 
+def test_a_mounted_file_changes_when_its_countdown_ends():
+    lab = open_shop()
+    create = "kubectl create configmap sale --from-literal=BANNER=old"
+    play(lab, [create, READER, 20, """kubectl patch cm sale -p '{"data":{"BANNER":"new"}}'""", 1])
+
+    def copies():
+        return {
+            each["how"]: each for each in config.read(lab.world)["Pod/default/reader"]["copies"]
+        }
+
+    assert [how for how, each in copies().items() if "refreshes_at" in each] == ["folder"]
+    due = copies()["folder"]["refreshes_at"]
+    lab.advance(due - 1)
+    assert copies()["folder"]["value"] == "old"
+    lab.advance(due)
+    assert copies()["folder"]["value"] == "new" and "refreshes_at" not in copies()["folder"]
+
+
 def test_a_variable_outlives_its_key_without_revealing_a_secret():
     lab = open_shop()
     create = "kubectl create configmap sale --from-literal=BANNER=old"

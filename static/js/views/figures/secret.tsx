@@ -1,13 +1,14 @@
-// The `secret` figure: a Secret, the pods that hold its value, and the ways that the value can reach a user.
+// The `secret` figure: a Secret's value is a key that pods get copies of. A user's permissions are doors in a wall.
 
 import type { VNode } from "preact";
-import { kindLabel, wrappable } from "../../cluster/labels.tsx";
 import { classes } from "../../cluster/box.tsx";
+import { kindLabel } from "../../cluster/labels.tsx";
 import type { Tables } from "../../core/rows.ts";
 import { t } from "../../words.js";
+import { leakedValue, outputsOf, secretValue } from "./evidence.ts";
 import { Diagram, type Wire } from "./kit/diagram.tsx";
 import { Glyph } from "./kit/glyph.tsx";
-import { Card, Chip, Columns, Note, Row, Title } from "./kit/parts.tsx";
+import { Card, Columns, Note, Row, Thing, Title } from "./kit/parts.tsx";
 import { Pod } from "./kit/pod.tsx";
 import { type FigureProps, optionOf, podsOf, useView } from "./kit/view.ts";
 import styles from "./secret.module.css";
@@ -16,165 +17,213 @@ export const topics = ["secret"];
 
 const PODS_SHOWN = 4;
 const ANYONE = "anyone";
+/** Secrets in different namespaces are different keys. */
+const KEY_COLORS = ["var(--raft)", "var(--app-1)", "var(--app-2)"];
 
-/** The user is drawn in each namespace, with the permissions that they have there. */
-const userIn = (namespace: string): string => (namespace === "default" ? "user" : `user ${namespace}`);
+type Holder = ReturnType<typeof holderOf>;
+
+interface Space {
+  ns: string;
+  /** The Secret's name. */
+  name: string;
+  color: string;
+  holders: Holder[];
+}
 
 export default function SecretFigure({ words: [name, ...words] }: FigureProps): VNode | null {
   const { store, explains } = useView();
-  const table = store.table("secret");
   // Before the table arrives, every Secret and permission would seem to be missing.
-  if (!Object.keys(table).length) return null;
+  if (!Object.keys(store.table("secret")).length) return null;
   const user = optionOf(words, "as") ?? "";
   const holders = words
     .filter((word) => word !== "later" && !word.includes("="))
     .map((word) => holderOf(store, word, name));
-  const namespaces = [...new Set(holders.map(({ ns }) => ns))];
-  const isAlone = namespaces.length === 1;
-  const readers = table[`Secret/${namespaces[0]}/${name}`]?.readers;
-  const isUndecided = words.includes("later") && !explains;
-  const mayRead = user === ANYONE || readers?.includes(user);
-  const wires = holders.flatMap(({ id, ns, copies }): (Wire | false)[] => {
-    const rights = table[`Namespace/${ns}`];
-    const isRead = rights?.read_logs.includes(user);
-    // Someone who can start such a pod doesn't need its log.
-    const leaks =
-      copies.some((each) => each.is_logged) &&
-      !isUndecided &&
-      ((isRead && explains) || rights?.create_pods.includes(user));
-    return [
-      copies.length > 0 && { from: `secret ${ns}`, to: id, color: "var(--raft)" },
-      leaks && {
-        from: id,
-        to: userIn(ns),
-        state: "flowing",
-        color: "var(--bad)",
-        label: isRead && <Note level="bad">{t("Printed in the log")}</Note>,
-      },
-    ];
-  });
-  wires.push(
-    { from: `secret ${namespaces[0]}`, to: "direct", state: "idle" },
-    { from: "direct", to: userIn(namespaces[0]), state: mayRead ? "flowing" : "broken" },
-  );
-  const direct =
-    user === ANYONE ? (
-      <>
-        <b>{t("A copy of the YAML")}</b> <Masked />{" "}
-        {explains && <Note level="warn">{t("Encoded, not encrypted")}</Note>}
-      </>
-    ) : (
-      <>
-        <code>kubectl get secret</code>{" "}
-        {mayRead ? <Note level="ok">{t("Allowed")}</Note> : <Note level="bad">Forbidden</Note>}
-      </>
-    );
-  return (
-    <Diagram class={styles.secret} wires={wires.map((wire) => wire && { ...wire, isStraight: true })}>
-      <Columns>
-        {namespaces.map((ns) => {
-          const [secret, own] = [table[`Secret/${ns}/${name}`], holders.filter((each) => each.ns === ns)];
-          return (
-            <div key={ns} class={classes(styles.namespace, !isAlone && styles.fenced)}>
-              {!isAlone && <Title kind="Namespace" name={ns} />}
-              {secret && (
-                <Card object={["Secret", `${ns}/${name}`]} end={`secret ${ns}`}>
-                  <Title icon={<Glyph name="locked" />} kind="Secret" name={name}>
-                    {isAlone && (
-                      <>
-                        <code>{secret.keys[0]}</code> <Masked />
-                      </>
-                    )}
-                  </Title>
-                </Card>
-              )}
-              {/* Until a pod looks for the Secret, an empty place for it would give away where the pod looks. */}
-              {!secret && (isAlone || own.some(({ pods }) => pods.length)) && (
-                <Card names={[`secret/${name}`]} isVacant>
-                  {t("No Secret named {name}", { name })}
-                </Card>
-              )}
-              <Columns class={styles.holders}>
-                {own.map((holder) => (
-                  <Holder key={holder.id} {...holder} />
-                ))}
-                {user && isAlone && secret && !isUndecided && (
-                  <Card end="direct" class={styles.holder}>
-                    {direct}
-                  </Card>
-                )}
-              </Columns>
-              {user && <User name={user} namespace={ns} />}
-            </div>
-          );
-        })}
-      </Columns>
-    </Diagram>
-  );
+  const spaces = [...new Set(holders.length ? holders.map(({ ns }) => ns) : ["default"])].map((ns, i) => ({
+    ns,
+    name,
+    color: KEY_COLORS[i % KEY_COLORS.length],
+    holders: holders.filter((each) => each.ns === ns),
+  }));
+  if (user === ANYONE) return <Decoding spaces={spaces} />;
+  return <Access spaces={spaces} user={user} isUndecided={words.includes("later") && !explains} />;
 }
 
 function holderOf(store: Tables, word: string, secret: string) {
   const [ns, app] = word.includes("/") ? word.split("/") : ["default", word];
-  const pods = podsOf(store, app).filter((pod) => pod.ns === ns && pod.deleting === null);
-  return {
-    id: `app ${word}`,
-    ns,
-    app,
-    pods,
-    copies: pods.flatMap(
-      ({ key }) => store.table("secret")[`Pod/${key}`]?.copies.filter((each) => each.from === secret) ?? [],
-    ),
-  };
+  const pods = podsOf(store, app)
+    .filter((pod) => pod.ns === ns && pod.deleting === null)
+    .slice(0, PODS_SHOWN)
+    .map((pod) => ({
+      ...pod,
+      copies: store.table("secret")[`Pod/${pod.key}`]?.copies.filter((each) => each.from === secret) ?? [],
+    }));
+  return { id: `app ${word}`, ns, app, pods };
 }
 
-const Masked = ({ isOld }: { isOld?: boolean }): VNode => (
-  <Chip class={styles.masked} level={isOld && "warn"} label={t("Hidden value")}>
-    ••••••
-  </Chip>
+/** An old copy didn't come from what the Secret holds now, so it has no wire. */
+const copyWires = ({ ns, holders, color }: Space): Wire[] =>
+  holders
+    .flatMap(({ pods }) => pods)
+    .filter(({ copies }) => copies.some((each) => !each.is_old))
+    .map(({ key }) => ({ from: `secret ${ns}`, to: key, color, hasArrow: true, isStraight: true }));
+
+function Access({ spaces, user, isUndecided }: { spaces: Space[]; user: string; isUndecided: boolean }): VNode {
+  const { store, explains } = useView();
+  const table = store.table("secret");
+  const isAlone = spaces.length === 1;
+  const wires = spaces.flatMap(copyWires);
+  const taken = new Map<string, string | undefined>();
+  const pass = (from: string, door: string, to: string, look: Partial<Wire> = {}) =>
+    wires.push(
+      { ...look, from, to: door, isStraight: true },
+      { ...look, from: door, to, isStraight: true, hasArrow: true },
+    );
+  const walls = spaces.map(({ ns, name, holders, color }) => {
+    const [rights, secret] = [table[`Namespace/${ns}`], table[`Secret/${ns}/${name}`]];
+    const [mayCreate, mayReadLogs, mayRead] = [rights?.create_pods, rights?.read_logs, secret?.readers].map((users) =>
+      Boolean(users?.includes(user)),
+    );
+    const leak = { state: "flowing", color, share: 0.15 } as const;
+    for (const { id, pods } of holders) {
+      const logged = pods.find(({ copies }) => copies.some((each) => each.is_logged));
+      const value = logged && leakedValue(store.printed, logged.name, user);
+      // Someone who can start such a pod doesn't need its log.
+      const leaks = logged && (value || !isUndecided) && ((mayReadLogs && explains) || mayCreate);
+      if (leaks || value) taken.set(color, value);
+      if (leaks) pass(id, `${mayReadLogs ? "logs" : "create"} ${ns}`, "user", leak);
+      if (mayCreate && (mayReadLogs || !leaks) && pods.some(({ owner }) => !owner)) pass("user", `create ${ns}`, id);
+    }
+    const isTried = !isUndecided || outputsOf(store.printed, "get", "secret", user).length > 0;
+    if (isAlone && isTried && mayRead) {
+      pass(`secret ${ns}`, "read", "user", leak);
+      taken.set(color, taken.get(color));
+    } else if (isAlone) wires.push({ from: `secret ${ns}`, to: "read", state: "idle", isStraight: true });
+    return (
+      <div key={ns} class={styles.wall} role="group" aria-label={ns}>
+        <Door end={`create ${ns}`} name={t("Create pods")} isOpen={mayCreate} />
+        <Door end={`logs ${ns}`} name={t("Read logs")} isOpen={mayReadLogs} />
+        {isAlone && <Door end="read" name={t("Read Secret")} isOpen={isTried ? mayRead : undefined} />}
+      </div>
+    );
+  });
+  return (
+    <Diagram class={classes(styles.secret, user && isAlone && styles.direct)} wires={wires}>
+      <Columns>
+        {spaces.map((space, i) => (
+          <Namespace key={space.ns} space={space} isAlone={isAlone} wall={user ? walls[i] : undefined} />
+        ))}
+      </Columns>
+      {user && (
+        <Card names={["user"]} end="user" class={styles.user}>
+          <Glyph name="person" /> <b>{user}</b>{" "}
+          {[...taken].map(([color, value]) => (
+            <Key key={color} color={color} value={value} />
+          ))}
+        </Card>
+      )}
+    </Diagram>
+  );
+}
+
+function Decoding({ spaces }: { spaces: Space[] }): VNode {
+  const { store, explains } = useView();
+  const [{ ns, name, color }] = spaces;
+  const key = store.table("secret")[`Secret/${ns}/${name}`]?.keys[0] ?? "";
+  const { encoded = "••••••", decoded } = secretValue(store.printed, key);
+  const isDecoded = explains || decoded !== undefined;
+  const label = isDecoded ? <code>base64 -d</code> : "?";
+  return (
+    <Diagram
+      class={styles.decoding}
+      wires={[
+        ...spaces.flatMap(copyWires),
+        { from: `secret ${ns}`, to: "copy", color, hasArrow: true, isStraight: true },
+        {
+          from: "copy",
+          to: "user",
+          label,
+          hasArrow: true,
+          ...(isDecoded ? { color, share: 0.15 } : { state: "idle" }),
+        },
+      ]}
+    >
+      <div class={styles.cluster}>
+        {spaces.map((space) => (
+          <Namespace key={space.ns} space={space} isAlone={spaces.length === 1} />
+        ))}
+      </div>
+      <Card end="copy">
+        <Title icon={<Glyph name="file" />} name={t("A copy of the YAML")} />
+        <pre>
+          {key}: <b>{encoded}</b>
+        </pre>
+      </Card>
+      <Card names={["user"]} end="user" class={styles.user}>
+        <Glyph name="person" /> <Note>{t("A stranger with no cluster access")}</Note>{" "}
+        {isDecoded && <Key color={color} value={decoded} />}
+      </Card>
+    </Diagram>
+  );
+}
+
+function Namespace({
+  space: { ns, name, color, holders },
+  isAlone,
+  wall,
+}: {
+  space: Space;
+  isAlone: boolean;
+  wall?: VNode;
+}): VNode {
+  const secret = useView().store.table("secret")[`Secret/${ns}/${name}`];
+  return (
+    <div class={styles.namespace}>
+      {!isAlone && <Title kind="Namespace" name={ns} />}
+      {secret && (
+        <Card object={["Secret", `${ns}/${name}`]} end={`secret ${ns}`} class={styles.source}>
+          <Title kind="Secret" name={name} /> {isAlone && <code>{secret.keys[0]}</code>} <Key color={color} />
+        </Card>
+      )}
+      {/* Until a pod looks for the Secret, an empty place for it would give away where the pod looks. */}
+      {!secret && (isAlone || holders.some(({ pods }) => pods.length)) && (
+        <Card names={[`secret/${name}`]} class={styles.source} isVacant>
+          {t("No Secret named {name}", { name })}
+        </Card>
+      )}
+      <div class={styles.holders}>
+        {holders.map(({ id, app, pods }) => (
+          <Row key={id} names={[`pod/${app}`]} end={id} isVacant={!pods.length}>
+            {!pods.length && <Note>{app}</Note>}
+            {pods.map((pod) => (
+              <Pod key={pod.key} pod={pod} names={[]} form="open" badge={false}>
+                {pod.state === "bad" && <Note level="bad">{kindLabel("", pod.status)}</Note>}
+                {pod.copies.length > 0 && <Key color={color} isOld={pod.copies.some((each) => each.is_old)} />}
+              </Pod>
+            ))}
+          </Row>
+        ))}
+      </div>
+      {wall}
+    </div>
+  );
+}
+
+const Key = ({ color, value, isOld }: { color: string; value?: string; isOld?: boolean }): VNode => (
+  <span class={styles.key} style={{ "--key": color }} data-old={isOld || undefined}>
+    <Glyph name="key" label={value || isOld ? undefined : t("Hidden value")} />
+    {value && <code>{value}</code>}
+    {isOld && t("Old value")}
+  </span>
 );
 
-function Holder({ id, app, pods, copies }: ReturnType<typeof holderOf>): VNode {
-  const isOld = copies.some((each) => each.is_old);
-  const stuck = pods.find((pod) => pod.state === "bad");
-  return (
-    <Card names={[`pod/${app}`]} end={id} class={styles.holder} isVacant={!pods.length} level={isOld && "warn"}>
-      <Row class={styles.pods}>
-        {pods.slice(0, PODS_SHOWN).map((pod) => (
-          <Pod key={pod.key} pod={pod} names={[]} form="cube" />
-        ))}
-        <b>{app}</b>
-      </Row>
-      {stuck && <Note level="bad">{kindLabel("", stuck.status)}</Note>}
-      {copies.length > 0 && (
-        <>
-          <code>{wrappable(copies[0].at)}</code>
-          {copies.some((each) => !each.is_old) && <Masked />}
-        </>
-      )}
-      {isOld && (
-        <Row class={styles.pods}>
-          <Masked isOld /> <Note level="warn">{t("Old value")}</Note>
-        </Row>
-      )}
-    </Card>
-  );
-}
-
-function User({ name, namespace }: { name: string; namespace: string }): VNode {
-  const rights = useView().store.table("secret")[`Namespace/${namespace}`];
-  const right = (users: string[] | undefined, text: string) =>
-    users?.includes(name) ? <Note level="ok">✓ {text}</Note> : <Note>✕ {text}</Note>;
-  return (
-    <Card names={["user"]} end={userIn(namespace)} class={styles.user}>
-      <Row>
-        <Glyph name="person" />
-        <b>{name === ANYONE ? t("A stranger with no cluster access") : name}</b>
-      </Row>
-      {name !== ANYONE && (
-        <Row role="group" aria-label={namespace}>
-          {right(rights?.create_pods, t("Create pods"))} {right(rights?.read_logs, t("Read logs"))}
-        </Row>
-      )}
-    </Card>
-  );
-}
+/** Without `isOpen`, nobody has tried the door yet. */
+const Door = ({ end, name, isOpen }: { end: string; name: string; isOpen?: boolean }): VNode => (
+  <Thing end={end} class={styles.door} data-open={isOpen}>
+    {isOpen === undefined ? (
+      <b>?</b>
+    ) : (
+      <Glyph name={isOpen ? "unlocked" : "locked"} label={isOpen ? t("Allowed") : "Forbidden"} />
+    )}{" "}
+    {name}
+  </Thing>
+);
