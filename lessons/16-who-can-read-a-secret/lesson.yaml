@@ -87,6 +87,7 @@ steps:
     do:
       terminal: kubectl get secret db -o yaml
       prints: 'Ymx1ZS10ZWFwb3QtNDI='
+      values: {text: 'object("Secret", "db").data.password'}
 
   - id: decode
     figures: [secret db as=anyone web]
