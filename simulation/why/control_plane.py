@@ -29,7 +29,10 @@ def list_cues(survey: Survey) -> Iterator[Cue]:
     )
     if entry := survey.first("office-lost" if lost else "office-taken"):
         yield Cue("stopped" if lost else "takeover", entry.at, entry, _tell_lease, entry.at)
-    if lost:
+    later = survey.ledger.since(lost.id) if lost else []
+    if restored := next((e for e in later if e.reason.key == "quorum-restored"), None):
+        yield Cue("recovered", restored.at, restored, _tell_restored, restored.at)
+    elif lost:
         yield Cue("now", survey.end, lost, _tell_workers, survey.end)
 
 
@@ -45,6 +48,10 @@ def _tell_quorum(scene: Scene) -> Line:
         list(scene.tables["member"]),
         READY,
     )
+
+
+def _tell_restored(scene: Scene) -> Line:
+    return Line([say("restored"), say("can-save")], list(scene.tables["member"]), READY)
 
 
 def _tell_lease(scene: Scene) -> Line:

@@ -50,6 +50,7 @@ SENTENCES = {
     "why-office-taken": "A lease ran out, so the standby {office} on {node} took over.",
     "why-pods-stay": "Running pods don’t need the control plane.",
     "why-nothing-heals": "But until a majority is back, nothing is scaled or replaced.",
+    "why-restored": "Then enough nodes were back for a majority.",
     "why-no-leader": "The others stopped hearing from their etcd leader.",
     "why-timeout": "The election timer ran out on {node}.",
     "why-random-timers": "Each node waits a random time, so they rarely tie.",

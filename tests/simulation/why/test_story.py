@@ -49,6 +49,11 @@ def headlines(steps):
             "power-off cp-3; wait 9",
             "machine-off timeout asked-for-votes voted won",
         ),
+        (
+            "control-plane",
+            "power-off cp-1; power-off cp-2; wait 30; power-on cp-1; wait 60",
+            "machine-off voters restored",
+        ),
         ("control-plane", "power-off cp-1; wait 30", "machine-off voters office-taken"),
         (
             "control-plane",
