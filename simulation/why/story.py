@@ -68,7 +68,8 @@ def _play(history: History, survey: Survey, cues: list[Cue]) -> list[Step]:
 
 def describe_story(steps: list[Step], translate: Callable[[str], str]) -> list[Json]:
     """Return the steps for the page. Each one has the changes to the tables since the previous one."""
-    described, before = [], Tables()
+    described: list[Json] = []
+    before: Tables = {}
     apps = steps[0].scene.survey.apps if steps else {}
     names = {
         short_name(pod): f"{short_name(app)}-…" for pod, app in apps.items() if "/Pod/" not in app

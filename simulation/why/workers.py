@@ -111,7 +111,7 @@ def _tell_replacing(scene: Scene) -> Line:
         "pod-evicted", where=lambda e: e.at <= scene.at and "/Pod/" in survey.apps[e.subject]
     )
     headline, light = say("evicted", node=scene.entry.reason.params["node"]), scene.app_parts
-    details = [bare and say("no-owner", app=short_name(bare.subject))]
+    details = [say("no-owner", app=short_name(bare.subject))] if bare else []
     if placed := survey.first("pod-scheduled", where=is_replacement):
         headline = say("replaced", app=scene.app, node=placed.reason.params["node"])
     elif survey.first("pod-unschedulable", where=is_replacement):

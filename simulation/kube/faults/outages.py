@@ -61,7 +61,7 @@ def update_log(cluster: FaultsCluster, log: OutageLog) -> None:
             _add_action(cluster, _open_outage(cluster, log), _find_cause(cluster, name))
     if log.outages and (outage := log.outages[-1]).end is None:
         _count(cluster, log, outage)
-        obstacles = (each for name in failing for each in routes[name].obstacles)
+        obstacles = (each for name in failing for each in routes[name].obstacles or ())
         outage.is_preventable |= any(e.at != INGRESS and e.cause != RETRIED for e in obstacles)
         # The oldest loss sets the phase, so a zone's hundreds of workers cost no more than one.
         while log.missing and has_recovered(cluster, log, oldest := next(iter(log.missing))):
