@@ -24,6 +24,10 @@ checks:
       && object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.readinessProbe) || has(c.startupProbe))
     within: 40s
     near:
+      port: &port >-
+        ["startup", "readiness", "liveness"].exists(probe,
+        fieldValues("Deployment", "cart", "spec.template.spec.containers[0]." + probe + "Probe.httpGet.port")
+        .exists(p, p.matches("^[0-9]+$") && p != "{port}"))
       killed: pods("cart").exists(p, p.restarts > 0)
       early: pods("cart").all(p, p.ready)
   traffic:
@@ -33,8 +37,9 @@ checks:
     expect: service("cart").endpoints == 1 && answers("cart")
     within: 5s
     near:
+      port: *port
       down: &down service("cart").endpoints == 0 || pods("cart").all(p, p.restarts > 1)
-    untested: [down]
+    untested: [port, down]
   restarts:
     points: 1
     do: *freeze
@@ -42,9 +47,10 @@ checks:
       pods("cart").exists(p, p.restarts > 0 && !p.ready) && answers("cart")
     within: 45s
     near:
+      port: *port
       down: *down
       unguarded: pods("cart").exists(p, p.restarts > 0) && service("cart").endpoints == 2
-    untested: [down]
+    untested: [port, down]
   paths:
     points: 1
     expect: >-
@@ -95,6 +101,10 @@ partial:
   only-readiness:
     earns: [starts, traffic]
     do: [*readiness, *apply]
+  the-lessons-port:
+    earns: [paths]
+    do: [*readiness, *liveness, *startup, "sed -i 's/port: {port}/port: 8080/' cart.yaml", *apply]
+    says: {starts: port}
   swapped:
     earns: [starts, traffic, restarts]
     do: [*readiness, *liveness, *startup, "sed -i -e 's|/ready|/was|' -e 's|/healthz|/ready|' -e 's|/was|/healthz|' cart.yaml", *apply]
