@@ -42,9 +42,10 @@ steps:
       control: terminal
       draft: kubectl run shop --image=___
       speed: 2
-      goal: 'pod("shop").image == "shop.local/shop:1" && answers("shop")'
+      goal: 'pod("shop").image == "shop.local/shop:1" && answers("shop") && !has(object("Pod", "shop").spec.containers[0].args)'
       near:
         other-image: 'pod("shop").exists && pod("shop").image != "shop.local/shop:1"'
+        arguments: 'has(object("Pod", "shop").spec.containers[0].args)'
         other-name: &other-name '!pod("shop").exists && objects("Pod").size() > 0'
       values: {node: 'pod("shop").node', image: 'pod("shop").image'}
       solution: [&first kubectl run shop --image=shop.local/shop:1]
@@ -52,6 +53,7 @@ steps:
         - [kubectl run shop --image shop.local/shop:1 --port=8080]
       half:
         other-image: [kubectl run shop --image=shop:1]
+        arguments: [kubectl run shop --image=shop.local/shop:1 now]
         other-name: [kubectl run store --image=shop.local/shop:1]
     after: {light: [pod/shop]}
 
