@@ -204,3 +204,24 @@ def check_the_review_of_the_control_plane_hides_its_answer(page: Page, show: Sho
     show(REVIEW)
     expect(page.locator(".review-stage")).to_contain_text("worker-1")
     expect(page.locator(".review-stage")).not_to_contain_text("affected")
+
+
+@about("apply-a-manifest", "laptop", "en")
+def check_the_overload_shows_and_the_drift_is_covered(page: Page, show: Show) -> None:
+    picture = page.locator("#place")
+    show("drift/after")
+    expect(picture).to_contain_text("All served")
+    show("keep/do")
+    expect(picture).not_to_contain_text("All served")
+    show("compare/do")
+    expect(picture).not_to_contain_text("192Mi")
+    show("compare/after")
+    expect(picture.get_by_text("192Mi")).to_have_count(2)
+
+
+@about("debug-a-pod", "laptop", "en")
+def check_an_event_appears_once_it_is_found(page: Page, show: Show) -> None:
+    show("events/do")
+    expect(page.locator("#place")).not_to_contain_text("Insufficient cpu")
+    show("cpu/do")
+    expect(page.locator("#place")).to_contain_text("Insufficient cpu")
