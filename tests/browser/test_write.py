@@ -1,4 +1,4 @@
-"""Writing a manifest in a lesson: the preview, the example, notes at a line, and building by tapping."""
+"""Writing a manifest in a lesson: the preview, file tabs, notes at a line, and building by tapping."""
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -9,6 +9,10 @@ from tests.support.browser.visitor import Visit, replace_text
 pytestmark = pytest.mark.slow
 
 PHONE = {"width": 390, "height": 664, "has_touch": True, "is_mobile": True, "bypass_csp": True}
+SERVICE = """apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80, targetPort: 9000}]}"""
 
 
 def tap(page: Page, *choices: str) -> None:
@@ -39,10 +43,9 @@ def test_a_mistake_shows_in_the_preview_and_is_explained_once_at_its_line(visit:
     assert learner.visitor.axe_violations() == []
 
     learner.jump_to("write/do")
-    expect(page.locator("[data-example] pre")).to_contain_text("name: search")
+    expect(editor).to_contain_text("kind: ___")
     replace_text(editor, "kind: Deployment\nspec:\n  replicas: 2000000000")
     expect(preview).to_contain_text("2,000,000,000 pods")
-    expect(page.locator("[data-example] pre")).to_be_in_viewport()
     expect(page.locator("#place")).to_be_hidden()
     page.get_by_role("button", name="Cluster", exact=True).click()
     expect(page.locator("#place")).to_be_visible()
@@ -52,13 +55,31 @@ def test_applying_a_service_replaces_its_preview_with_the_live_picture(visit: Vi
     visitor = visit(width=1366, height=650)
     page, editor = visitor.page, visitor.page.locator("#editor .cm-content")
     visitor.open_challenge("one-name-for-many")
-    example = page.locator("[data-example] pre").inner_text()
+    expect(editor).to_contain_text("apiVersion")
 
-    replace_text(editor, example.replace("tickets", "web"))
+    replace_text(editor, SERVICE)
     expect(page.get_by_role("list", name="Pods that it would reach")).to_contain_text("≠ :8080")
     editor.press("Control+Enter")
 
     expect(page.locator("#place")).to_be_visible()
+
+
+def test_each_of_a_challenges_files_is_a_tab_that_keeps_its_edits(visit: Visit) -> None:
+    page = visit(width=1366, height=650).open_challenge("keep-data-in-a-volume")
+    editor, names = page.locator("#editor .cm-content"), ("db.yaml", "claim.yaml")
+    expect(page.get_by_role("tab", name="claim.yaml", selected=True)).to_be_visible()
+
+    for name in names:
+        page.get_by_role("tab", name=name).click()
+        expect(page.get_by_role("tab", name=name, selected=True)).to_be_visible()
+        replace_text(editor, f"# My {name}")
+    for name in names:
+        page.get_by_role("tab", name=name).click()
+        expect(editor).to_have_text(f"# My {name}")
+
+    for _ in range(6):
+        page.get_by_role("separator", name="Resize the panels").press("ArrowRight")
+    expect(page.locator("#picture")).to_have_css("width", "360px")
 
 
 def test_a_phone_builds_a_path_with_one_tap_for_each_value(visit: Visit) -> None:
@@ -81,7 +102,7 @@ def test_a_phone_builds_a_path_with_one_tap_for_each_value(visit: Visit) -> None
     expect(learner.column).to_have_attribute("data-at", "second/after")
 
 
-def test_a_challenges_builder_fills_the_sheet_and_runs_its_command(visit: Visit) -> None:
+def test_a_challenges_builder_leaves_the_picture_in_view_and_runs_its_command(visit: Visit) -> None:
     visitor = visit(**PHONE)
     page, builder = visitor.page, visitor.page.locator("#pane-builder")
     visitor.open_challenge("change-a-configmap")
@@ -90,7 +111,7 @@ def test_a_challenges_builder_fills_the_sheet_and_runs_its_command(visit: Visit)
     tap(page, "kubectl", "create", "configmap")
     builder.get_by_role("button", name="Remove create").tap()
     tap(page, "get")
-    assert builder.bounding_box()["height"] > PHONE["height"] / 2
+    expect(page.locator("#place")).to_be_visible()
     page.get_by_role("button", name="Run", exact=True).tap()
 
     visitor.wait_for_output("DATA")

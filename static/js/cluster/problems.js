@@ -2,9 +2,10 @@
 
 import { h } from "preact";
 import { because, between, span, t } from "../words.js";
+import { unbrokenFlags } from "./flags.ts";
 
 /** Draw a sentence in which backticks mark code. */
-export const withCode = (sentence) => sentence.split("`").map((part, i) => (i % 2 ? h("code", null, part) : part));
+export const withCode = (sentence) => sentence.split("`").map((part, i) => (i % 2 ? h("code", null, unbrokenFlags(part)) : part));
 
 /** Draw what's wrong, with both sides of the mismatch. */
 export function explanation(problem, now) {

@@ -4,6 +4,7 @@ import type { ComponentChildren, HTMLAttributes, VNode } from "preact";
 import { parts } from "../state/glossary.js";
 import { isName, withNames } from "../words.js";
 import { type Part, optionsOf } from "./docker-options.ts";
+import { unbrokenFlags } from "./flags.ts";
 
 type TermProps = HTMLAttributes<HTMLSpanElement>;
 
@@ -32,7 +33,7 @@ export function command(line: string, props: TermProps = {}): VNode {
           unbrokenFlags(part)
         ) : (
           <span class="term" data-term={part[1]} {...props}>
-            {part[0]}
+            {unbrokenFlags(part[0])}
           </span>
         ),
       )}
@@ -41,7 +42,5 @@ export function command(line: string, props: TermProps = {}): VNode {
 }
 
 const unbroken = (text: string) => <span class="name">{text}</span>;
-const unbrokenFlags = (text: string) =>
-  text.split(/((?<!\S)--?\w[\w-]*)/).map((piece, i) => (i % 2 ? unbroken(piece) : piece));
 const unbrokenNames = (text: string) =>
   withNames(text).map((piece: string) => (isName(piece) ? unbroken(piece) : piece));

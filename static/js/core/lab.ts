@@ -45,7 +45,6 @@ export interface Pace {
 /** What the lab reports about the goals of a lesson's step. */
 export type Watch = {
   id?: string;
-  begun?: number;
   /** The goals and stops that have been reached. */
   came?: Record<string, { at: number }>;
   /** The near misses that are true, each with its values. */

@@ -80,10 +80,12 @@ export class Viewport {
   /** Return what a box that's too short for everything should show: a worker or an app that some text names, or else the picture's anchor, such as its workers. */
   subject(names: string[] = []): Element | null {
     if (this.size.height >= SHORT_PX) return null;
-    const cards = [...this.element.querySelectorAll<HTMLElement>("[data-node], [data-app]")];
-    const matches = ({ dataset: { node, app } }: HTMLElement) =>
-      (node ?? app!).split("/").filter((part) => names.includes(part)).length;
+    const cards = [...this.element.querySelectorAll<HTMLElement>("[data-node], [data-app], [data-workload]")];
+    const matches = ({ dataset: { node, app, workload } }: HTMLElement) =>
+      (node ?? app ?? workload!).split("/").filter((part) => names.includes(part)).length;
     const [named] = cards.filter(matches).sort((a, b) => matches(b) - matches(a));
+    // The control plane's list of apps has their + and − buttons.
+    if (named?.dataset.workload) return named.parentElement;
     return named?.querySelector("[data-pods]") ?? named ?? this.element.querySelector("[data-anchor]");
   }
 

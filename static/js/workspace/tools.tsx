@@ -30,6 +30,8 @@ export interface ToolOptions {
   isExam?: boolean;
   /** In a lesson, long lines wrap, `___` is a gap to fill, and Ctrl+Enter only ever applies. */
   isLesson?: boolean;
+  /** Return the files that have a tab in a lesson's editor from the start. */
+  taskFiles?(): string[];
   listener?: ToolListener;
   autosaves?(): boolean;
   maySave?(): boolean;

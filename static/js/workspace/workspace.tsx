@@ -2,7 +2,7 @@
 // Without a guide, the tools are a side panel that can be closed. On a phone, the picture is on top, and the guide and the tools share one sheet below it.
 
 import type { ComponentChildren, VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import type { Selection } from "../core/lab.ts";
 import { phone, useIsTyping } from "../core/screen.ts";
 import { lasting } from "../storage.js";
@@ -14,6 +14,7 @@ import { useFloating } from "./inspector/floating.ts";
 import styles from "./workspace.module.css";
 
 const WIDTH_KEY = "clusterlab.sidebar-width";
+const HALF = 50;
 const NO_GUIDE: Guide = { panels: [], shown: "" };
 
 export interface Panel extends Tab {
@@ -30,6 +31,8 @@ export interface Guide {
   isPinned?: boolean;
   /** Take room from the tools until the guide's text fits, but leave them usable. */
   fits?: "text";
+  /** When this turns true, a phone's sheet returns to its usual height, so that the user sees the news. */
+  hasNews?: boolean;
 }
 
 export interface ToolArea {
@@ -71,6 +74,10 @@ export function Workspace({ guide = NO_GUIDE, tools, picture }: WorkspaceProps):
   const splitKey = `${isPhone} ${tool} ${guide.fits}`;
   const split = isTyping || tools?.isExpanded ? null : splits[splitKey];
 
+  useLayoutEffect(() => {
+    if (isPhone && guide.hasNews) setSplits({});
+  }, [guide.hasNews]);
+
   function moveSide(position: number | null): void {
     setWidth(position);
     lasting.setItem(WIDTH_KEY, String(position ?? ""));
@@ -84,6 +91,8 @@ export function Workspace({ guide = NO_GUIDE, tools, picture }: WorkspaceProps):
   function showTab(id: string, isPointer: boolean): void {
     const isGuide = guide.panels.some((panel) => panel.id === id);
     if (sharesTabs) tools?.onShow(isGuide ? "" : id, isPointer);
+    // A tap on a tab raises a sheet that was dragged down.
+    if (sharesTabs && split && split > HALF) moveSplit(null);
     if (isGuide) guide.onShow?.(id);
   }
 

@@ -154,6 +154,8 @@ export interface RunState {
   values: Values;
   /** Instants in lab time, by name. */
   marks: Record<string, number>;
+  /** The lab time at which a wait started, once the lab has reported it. */
+  begun: number | null;
   verdicts: Verdict[];
   debrief: Verdict[];
   recall: Review | null;

@@ -1,6 +1,6 @@
 // The page of a task, a drill or an exam. It shows the text right away, and opens the lab when it's ready.
 
-import { effect, signal, untracked } from "@preact/signals";
+import { computed, effect, signal, untracked } from "@preact/signals";
 import { render } from "preact";
 import { csrfToken, pageData } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
@@ -45,7 +45,7 @@ function areas(session?: LabSession): WorkspaceProps {
   }
   const all = labAreas(session, { panels, mentioned, hasChaosTest: task.has_chaos_test, explains: attempt.mayExplain });
   const needsRoom = task.has_chaos_test && !phone.matches && all.guide.shown === "task";
-  return { ...all, guide: { ...all.guide, isPinned: true, fits: needsRoom ? "text" : all.guide.fits } };
+  return { ...all, guide: { ...all.guide, isPinned: true, hasNews: attempt.isSolved, fits: needsRoom ? "text" : all.guide.fits } };
 }
 
 /** Open the lab when it's ready, and leave the page when the attempt no longer uses that lab. */
@@ -61,6 +61,11 @@ function follow(latest: AttemptState): void {
 effect(() => {
   const latest = attempt.state;
   untracked(() => follow(latest));
+});
+// On a phone, the chaos test or the inspector would hide the win.
+const isSolved = computed(() => attempt.isSolved);
+effect(() => {
+  if (isSolved.value) untracked(() => phone.matches && labSession.value?.showTab("task"));
 });
 startPage(
   () => labSession.value?.lab,

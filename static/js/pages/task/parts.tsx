@@ -1,6 +1,7 @@
 // The small pieces that a task's components share.
 
 import type { ComponentChildren, ComponentProps, VNode } from "preact";
+import { unbrokenFlags } from "../../cluster/flags.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
 import { say } from "../../ui/notice.ts";
@@ -48,7 +49,7 @@ export function CopyableText({ text }: { text: Text }): ComponentChildren {
         onClick={copy}
         onKeyDown={copyByKey}
       >
-        {piece[1]}
+        {unbrokenFlags(piece[1])}
       </code>
     ) : (
       pressed([piece])

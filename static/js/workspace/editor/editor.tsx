@@ -11,6 +11,7 @@ import { addIngressRule, findField, fold, unfold } from "../../state/yaml-lines.
 import { t } from "../../words.js";
 import type { ToolHost } from "../tools.tsx";
 import type { CodeView } from "./code-view.ts";
+import type { Target } from "./drafts.ts";
 import { EXAMPLE } from "./example.ts";
 import { type Change, type LabFiles, explain } from "./files.ts";
 import { Frame } from "./frame.tsx";
@@ -48,6 +49,8 @@ export class Editor {
   readonly button = createRef<HTMLButtonElement>();
   readonly mayApply: boolean;
   readonly sender: Sender;
+  /** The files that were opened since `closeTabs`. A step's file may only exist as its target's starter. */
+  @tracked accessor #visited: ReadonlyMap<string, Target> = new Map();
   #onFirstFile = () => {};
   readonly #firstFile = new Promise<void>((resolve) => (this.#onFirstFile = resolve));
   #hasOpened = false;
@@ -91,6 +94,29 @@ export class Editor {
   /** The first error since the text was last sent, or "". */
   get error(): string {
     return this.report.problems.find(({ isNote }) => !isNote)?.text ?? "";
+  }
+
+  get tabs(): Target[] {
+    const { target } = this.files;
+    const names = new Set([...(this.host.taskFiles?.() ?? []), ...this.#visited.keys(), target.name]);
+    return [...names]
+      .filter(Boolean)
+      .map((name) => (name === target.name ? target : (this.#visited.get(name) ?? { name })));
+  }
+
+  /** Return to a file where the learner left it. */
+  async showTab(name: string): Promise<void> {
+    try {
+      await this.files.open(this.tabs.find((each) => each.name === name) ?? { name });
+      this.view?.reveal(this.view.cursorLine(), this.view.cursorLine());
+    } catch (problem) {
+      this.note(explain(problem), "bad");
+    }
+  }
+
+  /** Keep only the open file and the task's own. */
+  closeTabs(): void {
+    this.#visited = new Map();
   }
 
   read(): string {
@@ -259,6 +285,10 @@ export class Editor {
         ? fold(files.text)
         : { text: files.text, value: "" });
     if (change === "opened") {
+      const { name, starter, object } = files.target;
+      // An object's copy goes out of date, so it only has a tab while it's open.
+      if (!object) this.#visited = new Map(this.#visited).set(name, { name, starter });
+      if (this.host.isLesson) this.list = "closed";
       this.#writeView();
       // Opening the page must not report anything, because another console may be showing its editor to the class.
       if (this.#hasOpened) this.#clear();

@@ -7,6 +7,7 @@ import { mount } from "../../ui/mount.ts";
 import { t } from "../../words.js";
 import type { Editor } from "./editor.tsx";
 import { FileList } from "./file-list.tsx";
+import { FileTabs, titleOf } from "./file-tabs.tsx";
 import { SaveProblem, SaveStatus } from "./save-status.tsx";
 import "./editor.css";
 
@@ -22,7 +23,7 @@ export function Frame({ editor }: { editor: Editor }): VNode {
     list,
     report: { message, tone = "", problems },
   } = editor;
-  const title = object ? `${object.kind.split("/")[0].toLowerCase()}/${object.name}` : name;
+  const title = titleOf(files.target);
   const isFolded = editor.hasLineNote || (host.isLesson && editor.report.isFromKubectl && problems.length > 0);
 
   function play(): void {
@@ -34,6 +35,7 @@ export function Frame({ editor }: { editor: Editor }): VNode {
     <>
       <div class="top-rows">
         <div class="head">
+{host.isLesson ? <FileTabs editor={editor} /> : (
           <button
             type="button"
             class="file-name"
@@ -42,7 +44,7 @@ export function Frame({ editor }: { editor: Editor }): VNode {
             onClick={() => editor.showList(list === "closed" ? "open" : "closed")}
           >
             {title ? <b class="mono">{title}</b> : t("Files")}
-          </button>
+          </button>)}
           <span class="save-status" data-saves={isFile || Boolean(object) || undefined}>
             {name && <SaveStatus files={files} />}
           </span>

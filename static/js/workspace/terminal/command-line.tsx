@@ -2,6 +2,7 @@
 
 import type { RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { unbrokenFlags } from "../../cluster/flags.ts";
 import { t } from "../../words.js";
 import { keepFocus } from "./key-row.tsx";
 import { type Key, shortcutOf } from "./keys.ts";
@@ -76,7 +77,7 @@ export function CommandLine({ field, prompt, line, hasGap, isSearching, hasRunBu
         {prompt}
       </span>
       <div class={styles.field}>
-        <div aria-hidden="true">{line.text} </div>
+        <div aria-hidden="true">{unbrokenFlags(line.text)} </div>
         <textarea
           ref={field}
           rows={1}

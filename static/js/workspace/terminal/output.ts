@@ -30,9 +30,9 @@ const TONES: Record<string, string> = {
   success: styles.ok,
   warning: styles.warn,
 };
-/** A status, or a short word that the browser would break at a hyphen or a slash. */
+/** A status, a flag, or a short word that the browser would break at a hyphen or a slash. */
 const MARKED = new RegExp(
-  `((?<=\\s)(?:${[...STATUS_TONES.keys()].join("|")})(?=[\\s,])|(?<!\\S)(?=\\S{2,36}(?!\\S))\\S*[-/]\\S*)`,
+  `((?<=\\s)(?:${[...STATUS_TONES.keys()].join("|")})(?=[\\s,])|(?<!\\S)(?=\\S{2,36}(?!\\S))\\S*[-/]\\S*|(?<!\\S)--[\\w-]{1,34})`,
 );
 
 function element(tag: string, className: string, children: (Node | string)[]): HTMLElement {

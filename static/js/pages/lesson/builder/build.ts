@@ -43,6 +43,10 @@ export class Build {
     return this.#current().picks[this.index] ?? [];
   }
 
+  get hasNext(): boolean {
+    return this.index < this.parts.length - 1;
+  }
+
   get isReady(): boolean {
     const part = this.parts[this.index];
     return !this.#isSending && (part?.kind === "file" ? isFilled(part, this.picks) : this.picks.length > 0);
@@ -67,9 +71,11 @@ export class Build {
     this.#progress = { ...this.#current(), index: Math.max(0, Math.min(this.parts.length - 1, index)) };
   }
 
-  /** Move on once the built command has worked. */
-  noteSuccess(line: string): void {
-    if (line === this.picks.join(" ")) this.turnTo(this.index + 1);
+  /** Move on once the built command has worked. Return whether that led to another part. */
+  noteSuccess(line: string): boolean {
+    const movesOn = this.hasNext && line === this.picks.join(" ");
+    if (movesOn) this.turnTo(this.index + 1);
+    return movesOn;
   }
 
   async send(): Promise<void> {
@@ -99,7 +105,7 @@ export class Build {
     if (files.error) throw new Error(files.error);
     if (!isAccepted || task !== this.#current().task) return;
     if (applies && editor.isFile) await dock.run(`kubectl apply -f ${quote(name)}`);
-    else if (this.index === this.parts.length - 1) dock.show("");
+    else if (!this.hasNext) dock.show("");
     this.turnTo(this.index + 1);
   }
 

@@ -25,7 +25,11 @@ export function FileBuilder({
 
   useLayoutEffect(() => {
     const box = file.current!;
-    box.scrollTop = (box.children[selected] as HTMLElement).offsetTop - box.clientHeight / 2;
+    const { offsetTop: top } = box.children[selected] as HTMLElement;
+    const last = box.children[part.lines.findLastIndex(({ choices }) => choices.length)] as HTMLElement | undefined;
+    const showingLast = last ? last.offsetTop + last.offsetHeight - box.clientHeight : 0;
+    // The selected line gives up the middle, so that the later blanks are in view too.
+    box.scrollTop = Math.max(top - box.clientHeight / 2, Math.min(top, showingLast));
   }, [selected]);
 
   function choose(choice: string): void {

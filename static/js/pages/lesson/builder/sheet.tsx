@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { command } from "../../../cluster/terms.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
@@ -16,12 +17,14 @@ export function Sheet({ player }: { player: Player }): VNode {
   const {
     build,
     build: { parts, index, picks },
+    prompt: { offered },
   } = player.dock;
   const part = parts[index];
   if (!part) return <Request player={player} />;
   return (
     <div class={styles.builder}>
-      <Facts player={player} subject={part.kind === "file" ? fileText(part, []) : part.pieces.join(" ")} />
+      {part.kind === "file" && <Facts player={player} subject={fileText(part, [])} />}
+      {offered && !offered.includes("___") && <p class={styles.draft}>{command(offered)}</p>}
       {player.isPhone && part.kind === "file" && <Example player={player} file={part.name} />}
       {parts.length > 1 && (
         <div class={styles.pager}>

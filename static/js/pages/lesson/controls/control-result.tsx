@@ -1,6 +1,7 @@
 // What the latest control printed, if that's worth reading, and the way to its command.
 
 import type { ComponentChildren } from "preact";
+import { unbrokenFlags } from "../../../cluster/flags.ts";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
 import styles from "./controls.module.css";
@@ -11,7 +12,7 @@ export function ControlResult({ player: { dock, controls } }: { player: Player }
       <>
         {controls.output && (
           <pre class={styles.output} role="status" tabIndex={0}>
-            {controls.output}
+            {unbrokenFlags(controls.output)}
           </pre>
         )}
         {controls.line && (

@@ -143,6 +143,9 @@ export class LessonPicture {
       const elements = viewport.find(selection);
       return elements.includes(this.#clicked!) ? [this.#clicked!] : elements.slice(0, 1);
     }
+    // Nothing else in a challenge can be fixed while its control plane is down.
+    const blocked = this.player.challenge && viewport.element.querySelector("[data-part=plane][data-blocked]");
+    if (blocked) return [blocked];
     // Questions, tasks and waits can't highlight a worker, but they may name one.
     const names =
       light.length || run.phase.light

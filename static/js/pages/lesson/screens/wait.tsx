@@ -1,6 +1,7 @@
 // A phase in which lab time passes: what the lesson waits for, how long that takes, and the moments at which it stops.
 
 import type { ComponentChildren, VNode } from "preact";
+import { useRef } from "preact/hooks";
 import { isWithin } from "../../../core/clock.ts";
 import type { Reason } from "../../../core/lab.ts";
 import { between, lasting, span, stopwatch, t } from "../../../words.js";
@@ -134,6 +135,12 @@ function whatToWatch({ run }: Player): string {
   return run.step.do?.terminal ? t("Watch the terminal and the diagram.") : t("Watch what changes in the diagram.");
 }
 
+const elapsedClock = (ms: number): VNode => (
+  <p class={styles.time} role="timer">
+    {stopwatch(Math.max(0, ms))} <small>{t("elapsed")}</small>
+  </p>
+);
+
 function Countdown({ player }: { player: Player }): VNode {
   const {
     run,
@@ -145,12 +152,22 @@ function Countdown({ player }: { player: Player }): VNode {
   // Unless the phase times them, heartbeats aren't worth mentioning, and neither is anything else while a prediction is open.
   const isDistraction = !phase.from && (waiting?.reason?.key === "waiting-for-lease" || run.prediction);
   const reason = waiting?.reason && !isDistraction && describeWait(waiting.reason);
-  const begun = state.marks[state.step] ?? player.watch?.begun;
+  // The server usually responds before the lab has started the wait.
+  const firstSeen = useRef<number | undefined>(undefined);
+  if (store.loaded) firstSeen.current ??= store.liveNow();
+  const begun = state.marks[state.step] ?? state.begun ?? firstSeen.current;
   // Only what ends the phase gets a countdown: its own duration, or else a timer in the cluster.
   const isFixed = Boolean(phase.for) && begun !== undefined;
   const period = isFixed ? { since: begun, due: begun + phase.for! } : phase.from && reason && waiting;
   const own = phase.waiting?.[0] && written(phase.waiting[0]);
-  if (!period || period.due <= now) return sentence(own || reason || whatToWatch(player));
+  if (!period || period.due <= now) {
+    return (
+      <>
+        {sentence(own || reason || whatToWatch(player))}
+        {elapsedClock(now - (state.marks[phase.from ?? ""] ?? begun ?? now))}
+      </>
+    );
+  }
   const [left, length] = [between(now, period.due), period.due - period.since];
   // Show how long the learner will wait, so that nobody expects to sit there for half an hour.
   const isFastForward = isFixed && speed > FAST && length >= LONG_MS;
@@ -158,7 +175,7 @@ function Countdown({ player }: { player: Player }): VNode {
     <div class={styles.countdown}>
       {sentence(own || (!isFixed && reason) || whatToWatch(player))}
       {/* Counting down a few seconds would look like a time limit. */}
-      {(!isFixed || length >= LONG_MS) && (
+      {isFixed && length < LONG_MS ? elapsedClock(now - begun) : (
         <p class={styles.time} role="timer" data-time>
           {span(isFastForward ? left / speed : left)} <small>{t("left")}</small>
         </p>

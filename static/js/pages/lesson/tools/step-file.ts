@@ -8,6 +8,7 @@ import { plainText } from "../../../workspace/text/sentences.ts";
 import { report } from "../../../workspace/tools.tsx";
 import type { Player } from "../player.ts";
 import { withoutExample } from "../write/starter.ts";
+import { namesInTask } from "./task-files.ts";
 
 /** A larger file is only kept in the lab, and not with the learner's progress. */
 const SAVED_FILE_BYTES_MAX = 20_000;
@@ -113,10 +114,16 @@ export class StepFile {
     return names.map((name) => keys.indexOf(name) + 1).find(Boolean) ?? 0;
   }
 
-  /** Return whether the phase's text walks through the open file, by naming several of its keys. */
-  isWalkedThrough(): boolean {
-    const words = new Set(this.player.run.phase.text.map(plainText).join(" ").match(/\w+/g));
-    return [...new Set(this.files.text.match(/\w+(?=:\s)/g))].filter((key) => words.has(key)).length > 3;
+  /**
+   * Return whether the phase's text is about the open file, because it walks through several of its keys.
+   * Quoting one key is enough if the file can simply stay where it is, beside the picture.
+   */
+  isEvidence(): boolean {
+    const { run, isPhone, dock } = this.player;
+    const keys = [...new Set(this.files.text.match(/\w+(?=:\s)/g))];
+    const words = new Set(run.phase.text.map(plainText).join(" ").match(/\w+/g));
+    const isQuoted = namesInTask(this.player).some((name) => keys.includes(name));
+    return keys.filter((key) => words.has(key)).length > 3 || (isQuoted && !isPhone && dock.shown === "editor");
   }
 
   #isStepFile(name: string): boolean {

@@ -11,6 +11,7 @@ import type { Player } from "../player.ts";
 import { LabGate } from "./lab-gate.ts";
 import { StepFile } from "./step-file.ts";
 import { StepPrompt } from "./step-prompt.ts";
+import { taskFiles } from "./task-files.ts";
 
 const SHORT_OUTPUT_LINES = 20;
 const CHANGES = /^kubectl (apply|autoscale|create|delete|expose|label|run|scale|set) /;
@@ -40,6 +41,7 @@ export class LessonTools extends Tools {
       outputKey: `clusterlab.output.${location.pathname}`,
       // A command mustn't replace the step's file.
       preload: async () => {},
+      taskFiles: () => taskFiles(player),
       autosaves: () => Boolean(player.challenge),
       maySave: () => this.gate.mayChange,
       ready: () => player.waitForLab(),
@@ -57,8 +59,8 @@ export class LessonTools extends Tools {
         player.coach.note({ line, hasFailed: status !== 0, stdout: read("stdout"), stderr: read("stderr") }, text);
         // A rejected file leaves nothing to undo.
         if (status) player.act("poll");
-        // A phone's sheet covers the result.
-        if (player.isPhone && status === 0) this.show("");
+        // A phone's sheet covers the result, which can wait until the builder's last part.
+        if (player.isPhone && status === 0 && !(this.shown === "builder" && this.build.hasNext)) this.show("");
       },
       saved: (name, text) => this.file.noteSubmission(name, text),
       stored: (name, text) => this.file.noteStored(name, text),
@@ -129,10 +131,10 @@ export class LessonTools extends Tools {
     this.#hasNewOutput = true;
     this.hasLongOutput = output.stdout.split("\n").length > SHORT_OUTPUT_LINES;
     this.gate.noteOutcome(session, hasFailed, output.stdout);
-    if (!hasFailed) build.noteSuccess(line);
-    // A change that was tapped together shows its result at full size.
+    const hasNext = !hasFailed && build.noteSuccess(line);
+    // A change that was tapped together leads to the next part, or shows its result at full size.
     if (player.isPhone && !hasFailed && !isTyped && !player.isLooking && CHANGES.test(line) && build.parts.length)
-      this.show("");
+      this.show(hasNext ? "builder" : "");
     player.ran({ line, hasFailed, isControl, ...output }, isTyped);
   }
 
@@ -145,7 +147,7 @@ export class LessonTools extends Tools {
     const { state, step } = this.player.run;
     const { id, file } = this.wanted;
     const isNewLab = this.#labId !== state.lab.id;
-    const explainsFile = this.file.isExplained && this.file.isWalkedThrough();
+    const explainsFile = this.file.isExplained && this.file.isEvidence();
     const keepsFile = explainsFile && !isNewLab;
     // A task or a wait ends by itself, so the learner may still be reading what its command printed.
     this.#hasNewOutput = ["do", "run"].includes(this.#phase) && (this.#hasNewOutput || this.isRunning);
@@ -161,6 +163,7 @@ export class LessonTools extends Tools {
     if (this.terminal) this.#startSection(this.terminal);
     this.#mayYield = state.phase === "after" && !explainsFile && !(keepsOutput && step.do?.terminal && !step.run);
     this.file.opened = null;
+    this.editor.closeTabs();
     this.#prefersTyping = false;
     this.isExpanded = false;
     this.hasLongOutput &&= keepsOutput;

@@ -1,21 +1,15 @@
-// The ports and labels that a file or a command needs, for a phone, whose tools cover the picture.
+// The ports and labels that a file needs, for a phone, where the file covers the picture.
 
 import type { VNode } from "preact";
 import { Cube, Icon } from "../../../views/stage/icons.tsx";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
+import { namesInTask } from "../tools/task-files.ts";
 import styles from "./facts.module.css";
 import { allServices, labelTexts, podGroups } from "./reach.ts";
 
 const NEEDS_SERVICES = /backend|kind: Ingress|ingress\.yaml/;
-const NEEDS_PODS = /targetPort|podSelector|httpGet|kind: (Service|PodDisruptionBudget)\b|service\.yaml|\bexpose\b/;
-
-/** Return the words that the instruction sets as code. */
-export const namesInTask = ({ challenge, run }: Player): string[] =>
-  (challenge ?? run.phase).text
-    .flat()
-    .filter(([kind]) => kind === "code")
-    .flatMap(([, code]) => code.match(/[\w.-]+/g) ?? []);
+const NEEDS_PODS = /targetPort|podSelector|httpGet|kind: (Service|PodDisruptionBudget)\b|service\.yaml/;
 
 /** `subject` is the text that the learner is working on. */
 export function Facts({ player, subject }: { player: Player; subject: string }): VNode | null {

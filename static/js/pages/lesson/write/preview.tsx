@@ -4,8 +4,8 @@ import type { VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
+import { namesInTask } from "../tools/task-files.ts";
 import { Drawing } from "./drawing.tsx";
-import { namesInTask } from "./facts.tsx";
 import { readOutline } from "./outline.ts";
 import styles from "./preview.module.css";
 
