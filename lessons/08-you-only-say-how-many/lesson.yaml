@@ -382,7 +382,7 @@ steps:
     run:
       until: &recovered >-
         pods("web").size() == deployment("web").replicas
-        && deployment("web").available == deployment("web").replicas
+        && deployment("web").available == deployment("web").replicas && answers("web")
       limit: 5m
       speed: auto
     after: {light: [replicasets]}

@@ -147,6 +147,8 @@ steps:
     after: {}
 
   - id: write
+    start: new
+    lab: {scenario: default, adds: ./raffle-beta.yaml}
     figures: ["service page labels ports from=web"]
     do:
       control: editor page-service.yaml
@@ -155,19 +157,21 @@ steps:
         service("page").type == "ClusterIP" && object("Service", "page").spec.ports.size() == 1
         && (has(object("Service", "page").metadata.annotations) || !has(object("Service", "page").metadata.labels))
         && curl("web", "http://page/")[0].startsWith("page-")
+        && service("page").selector["app"] == "page" && service("page").endpoints == deployment("page").ready
       holds: 2s
       near:
         label: 'service("page").exists && service("page").endpoints == 0'
-        other-pods: 'service("page").selector["app"] != "page"'
+        other-pods: 'service("page").exists && !("app" in service("page").selector && service("page").selector["app"] == "page")'
         port: '!object("Service", "page").spec.ports.exists(p, p.port == 80)'
         target: 'service("page").endpoints > 0 && curl("web", "http://page/") == [""]'
         name: '!service("page").exists && objects("Service").exists(s, has(s.spec.selector) && s.spec.selector["app"] == "page")'
         open: &open 'object("Service", "page").spec.type != "ClusterIP" || object("Service", "page").spec.ports.size() > 1'
         shortcut: 'has(object("Service", "page").metadata.labels) && !has(object("Service", "page").metadata.annotations)'
-      solution: [kubectl apply -f page-right.yaml]
+        beta: 'service("page").endpoints > 0 && service("page").endpoints != deployment("page").ready'
+      solution: [kubectl apply -f page-stable.yaml]
       also:
-        - [kubectl create -f page-right.yaml]
-        - [&expose kubectl expose deployment page --port=80 --target-port=8080, kubectl apply -f page-right.yaml]
+        - [kubectl create -f page-stable.yaml]
+        - [&expose kubectl expose deployment page --port=80 --target-port=8080, kubectl apply -f page-stable.yaml]
       half:
         label: [kubectl apply -f page.yaml]
         other-pods: [kubectl expose deployment web --name=page --port=80 --target-port=8080]
@@ -176,6 +180,7 @@ steps:
         name: [kubectl expose deployment page --name=pages --port=80 --target-port=8080]
         open: [kubectl apply -f node-port.yaml]
         shortcut: [*expose]
+        beta: [kubectl apply -f page-right.yaml]
     after: {light: [service/page]}
 
   - id: told

@@ -45,7 +45,11 @@ controls:
     kind: slider
     options: [100m, 200m, 300m, 400m]
     value: object("Deployment", "cart").spec.template.spec.containers[0].resources.requests.cpu
-    run: ["kubectl set resources deploy/cart --requests=cpu={value}"]
+    run:
+      # On full workers, an ordinary rollout would wait forever for the room that the old pods hold.
+      - &make-room >-
+        kubectl patch deploy cart -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":"100%"}}}}'
+      - kubectl set resources deploy/cart --requests=cpu={value}
 
 steps:
   - id: contain
@@ -144,9 +148,15 @@ steps:
       control: editor cpu.yaml
       line: "memory: 256Mi"
       speed: 3
-      goal: 'asked("cart") >= 100 && answers("cart") && pods("cart").size() == deployment("cart").replicas'
+      goal: >-
+        asked("cart") >= 100 && answers("cart") && pods("cart").size() == deployment("cart").replicas
+        && !object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.resources.limits)
+        && has(c.resources.limits.cpu) && quantity(c.resources.limits.cpu) >= quantity("100"))
       holds: 5s
       near:
+        unit: >-
+          object("Deployment", "cart").spec.template.spec.containers.exists(c,
+            quantity(c.resources.limits.cpu) >= quantity("100"))
         short: >-
           pods("cart").exists(p, p.age <= seconds()) && deployment("cart").replicas == 1
           && object("Deployment", "cart").spec.template.spec.containers.exists(c,
@@ -159,6 +169,7 @@ steps:
             kubectl patch deployment cart --type=json -p
             '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits"}]'
       half:
+        unit: [kubectl set resources deployment/cart --limits=cpu=600]
         short: [kubectl set resources deployment/cart --limits=cpu=450m]
         pending: ["sed 's|400m|2|' cpu.yaml | kubectl apply -f -"]
     after: {}
@@ -176,10 +187,12 @@ steps:
         rollout: 'deployment("cart").updated < pods("cart").size() && pods("cart").exists(p, p.node == "" && p.age >= 15)'
         pending: 'pods("cart").exists(p, p.node == "" && p.age >= 4 && p.reserved > 200)'
       solution:
-        - kubectl set resources deploy/cart --requests=cpu=200m
+        - *make-room
+        - &smaller kubectl set resources deploy/cart --requests=cpu=200m
         - wait 15s
         - &five kubectl scale deployment cart --replicas=5
       also:
+        - [*five, wait 10s, *make-room, *smaller]
         - [*five, wait 10s, kubectl set resources deploy/cart --requests=cpu=100m]
       half:
         removed: [kubectl delete pod report]
