@@ -1,4 +1,4 @@
-"""The catalog at /tasks: a suggested task, the timed modes, all tasks, and the learner's history."""
+"""The catalog at /tasks: survival, a suggested task, the timed modes, all tasks, and the learner's history."""
 
 from datetime import datetime, timedelta
 from math import ceil
@@ -20,13 +20,10 @@ from clusterlab.content import incidents
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks import registry
 from clusterlab.content.tasks.incident import INCIDENT_LEVEL, INCIDENT_TOPIC
-from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, SURVIVAL_TITLE, TOPICS, Task
-from clusterlab.practice import attempts, coursework, history, limits
+from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, TOPICS, Task
+from clusterlab.practice import attempts, coursework, history, limits, survival_path
 from clusterlab.practice.models import DRILL, EXAM, PRACTICE, Attempt, AttemptTask
 from clusterlab.practice.scores import Score, total_score
-
-SURVIVAL = "survival"
-SECTIONS = {SURVIVAL: SURVIVAL_TITLE, **TOPICS}
 
 
 @require_safe
@@ -38,19 +35,20 @@ def catalog(request: HttpRequest) -> HttpResponse:
     if timed and timed.mode == EXAM:
         return resume_exam_page(request, timed)
     topic, level = request.GET.get("topic", ""), request.GET.get("level", "")
-    topic, level = topic if topic in SECTIONS else "", level if level in LEVELS else ""
+    topic, level = topic if topic in TOPICS else "", level if level in LEVELS else ""
     context = _history(person, timed) if person else {}
     rows = _rows(history.best_scores(person) if person else {})
     context["suggested"] = _suggest(rows)
     rows = [each for each in rows if level in ("", each["level"])]
     context |= {
+        "survival": survival_path.list_levels(person),
         "topic": topic,
         "level": level,
-        "topics": {key: gettext(label) for key, label in SECTIONS.items()},
+        "topics": {key: gettext(label) for key, label in TOPICS.items()},
         "levels": {key: gettext(label) for key, label in LEVELS.items()},
         "groups": {
             gettext(label): group
-            for key, label in SECTIONS.items()
+            for key, label in TOPICS.items()
             if topic in ("", key) and (group := [each for each in rows if each["topic"] == key])
         },
         "drill": {"tasks": limits.DRILL_TASKS, "minutes": limits.DRILL_S // 60},
@@ -86,7 +84,7 @@ def describe_running(attempt: Attempt) -> dict[str, Any]:
 
 def _rows(best: dict[str, tuple[int, int]]) -> list[dict[str, Any]]:
     """Return the entries of the task list, easiest first."""
-    rows = [_row(task, best.get(name)) for name, task in registry.listed_tasks().items()]
+    rows = [_row(task, best.get(name)) for name, task in registry.listed_tasks().items() if not task.definition.survival]
     rows.append(
         {
             "name": "incident",
@@ -99,7 +97,7 @@ def _rows(best: dict[str, tuple[int, int]]) -> list[dict[str, Any]]:
     )
     for row in rows:
         row["level_label"] = gettext(LEVELS[row["level"]])
-    return sorted(rows, key=lambda row: (row.get("number", 0), list(LEVELS).index(row["level"])))
+    return sorted(rows, key=lambda row: list(LEVELS).index(row["level"]))
 
 
 def _suggest(rows: list[dict[str, Any]]) -> dict[str, Any]:
@@ -121,8 +119,7 @@ def _row(task: Task, best: tuple[int, int] | None) -> dict[str, Any]:
         "name": task.name,
         "title": text.title,
         "summary": text.summary,
-        "topic": SURVIVAL if definition.survival else definition.topic,
-        "number": definition.survival,
+        "topic": definition.topic,
         "level": definition.level,
         "lesson": definition.lesson,
         "is_build": definition.kind == BUILD,

@@ -1,8 +1,9 @@
 """A learner's scores so far. Only finished attempts count, so the grades of a running exam stay hidden."""
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 
 from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.schema import TOPICS
 from clusterlab.practice import coursework, limits
 from clusterlab.practice.models import GRADED, AttemptTask
@@ -30,6 +31,15 @@ def best_scores(person: Person) -> dict[str, tuple[int, int]]:
         if name not in best or (points or 0) * best[name][1] > best[name][0] * most:
             best[name] = (points or 0, most)
     return best
+
+
+def winning_grades(person: Person, names: list[str]) -> dict[str, list[Grade]]:
+    """Return the grades of the tries at some tasks that earned full marks, by name."""
+    wins: dict[str, list[Grade]] = {}
+    for row in _graded(person).filter(name__in=names, points=F("max_points")).only("name", "result"):
+        if grade := row.grade:
+            wins.setdefault(row.name, []).append(grade)
+    return wins
 
 
 def _graded(person: Person) -> QuerySet[AttemptTask]:

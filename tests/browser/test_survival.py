@@ -12,9 +12,12 @@ def test_a_learner_watches_a_failure_fixes_it_and_matches_the_best_cost(visit: V
     visitor = visit(bypass_csp=True)
     page = visitor.page
     page.goto(f"{visitor.site.url}/tasks")
-    page.get_by_role("button", name="1. Survive any one node").click()
+    page.get_by_role("button", name="Survive any one node").click()
     task, chaos = page.locator("#task"), page.locator("#chaos")
     expect(task).to_contain_text("Your CPU: 1250m · Budget: 1250m · Best known: 1000m")
+    expect(task).not_to_contain_text("The only pay pod")
+    page.get_by_role("button", name="Check now").click()
+    expect(chaos).to_have_attribute("data-status", "failed")
     expect(task.get_by_role("link", name="Lesson").first).to_have_attribute(
         "href", "/lesson/a-node-dies"
     )

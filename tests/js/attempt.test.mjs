@@ -52,3 +52,15 @@ test("Submit waits for a command that was entered before it", async ({ mock }) =
 
   assert.deepEqual(events, ["command", "submit"]);
 });
+
+test("a survival challenge names its weak spot only after a first try", ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout"] });
+  const checks = [{ passed: false, found: "The only pay pod", failure: "node" }];
+  const open = (hasCommands) => new Attempt("/1", { ...STATE, checks, number: 1, tasks: [{ has_commands: hasCommands }] }, {});
+  const attempt = open(false);
+
+  assert.equal(attempt.checks[0].found, null);
+  attempt.checkSoon();
+  assert.deepEqual(attempt.checks, checks);
+  assert.deepEqual(open(true).checks, checks);
+});

@@ -19,9 +19,6 @@ from clusterlab.lessons.pages import shop_picture
 from clusterlab.lessons.runs import progress, project, task_outcomes
 
 NEW, HERE, DONE = "new", "here", "done"
-INCIDENT_PREREQUISITE = "pod"
-"""The glossary term that incident symptoms rely on. Incidents are offered once the learner knows it,
-which the second course assumes."""
 MINUTE_S, HOUR_S, DAY_S = 60, 3_600, 86_400
 
 
@@ -32,8 +29,8 @@ def build_context(person: Person | None, language: str) -> dict[str, Any]:
     "here" is the lesson in progress, with a sentence about its state. "next" is the lesson
     to start if none is in progress. "of_class" is a lesson that was unfinished when its class ended: the
     course continues after it, but it can still be finished. "shortcut" is where the second course starts.
-    "skipped" is whether a learner with nothing left to do skipped the first course. "may_repair" is whether
-    incidents are offered. "labs" lists the learner's own labs.
+    "skipped" is whether a learner with nothing left to do skipped the first course.
+    "labs" lists the learner's own labs.
     """
     runs = {run.lesson: run for run in Run.objects.filter(person=person)} if person else {}
     shown = [
@@ -77,11 +74,6 @@ def build_context(person: Person | None, language: str) -> dict[str, Any]:
         },
         "school": school,
         "done": sum(each["done"] for each in sections),
-        "may_repair": any(
-            each["state"] == DONE
-            and (each["course"] == REAL_APPS or INCIDENT_PREREQUISITE in each["earned"])
-            for each in [*shown, *school]
-        ),
         "here": here,
         "next": following,
         "of_class": of_class,
@@ -147,7 +139,6 @@ def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any
         "about": words.about,
         "minutes": structure.minutes,
         "drawing": [f"drawings/{structure.picture}.svg", "drawings/lesson.svg"],
-        "earned": structure.earned,
         "state": NEW,
         "has_challenge": has_challenge,
         "challenge": task_outcomes.challenge_result(run) if run else "",

@@ -5,7 +5,7 @@ import { InputQueue } from "../../core/input-queue.ts";
 import { tracked } from "../../core/signals.ts";
 import { newId } from "../../core/socket.ts";
 import { t } from "../../words.js";
-import type { AttemptState } from "./types.ts";
+import type { AttemptState, Check } from "./types.ts";
 
 const BUSY_POLL_MS = 600;
 const AWAY_POLL_MS = 3_000;
@@ -43,6 +43,8 @@ export class Attempt {
   @tracked accessor chaosTest: { start(): void; show(failure?: string): void } | null = null;
   /** Whether the cluster has changed since the last check started. */
   @tracked private accessor isStale = false;
+  /** Whether the learner has asked for a check, or made a change that starts one. */
+  @tracked private accessor hasTried = false;
   readonly inputs = new InputQueue();
   editor?: { save(): unknown; maySubmit(): Promise<boolean> };
 
@@ -83,6 +85,15 @@ export class Attempt {
     return this.isStale || this.isCheckRunning;
   }
 
+  /** Finding a survival challenge's weak spot is the puzzle, so the chaos test's findings wait for the first try. */
+  get checks(): Check[] {
+    const { checks, tasks, number } = this.state;
+    if (this.hasTried || this.hasCheckLimit || tasks[number - 1].has_commands) return checks;
+    return checks.map((check) =>
+      check.failure ? { ...check, passed: null, found: null, failure: "", lesson: "" } : check,
+    );
+  }
+
   get isSolved(): boolean {
     const { checks, check_error: error } = this.state;
     return !this.isChecking && !error && checks.length > 0 && checks.every((check) => check.passed);
@@ -119,6 +130,7 @@ export class Attempt {
   async check(isAutomatic = false): Promise<void> {
     clearTimeout(this.#checkTimer);
     this.isStale = this.#isCheckDue = false;
+    this.hasTried ||= !isAutomatic;
     if (!this.hasCheckLimit) this.chaosTest?.start();
     const isAccepted = await this.act("check", { is_automatic: isAutomatic });
     // With a limit, the server only runs the chaos test after it has counted the check.
@@ -128,7 +140,7 @@ export class Attempt {
   /** In practice mode, run the checks once the learner pauses and any earlier run has finished. */
   checkSoon(): void {
     if (this.state.mode !== "practice" || this.hasCheckLimit) return;
-    this.isStale = true;
+    this.isStale = this.hasTried = true;
     clearTimeout(this.#checkTimer);
     this.#checkTimer = setTimeout(() => {
       this.#isCheckDue = true;

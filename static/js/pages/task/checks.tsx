@@ -17,13 +17,13 @@ const SEEN_RATIO = 0.9;
 type CheckProps = AttemptProps & { check: Check };
 
 export function Checks({ attempt, language }: AttemptProps & { language: string }): VNode {
-  const { state, isChecking, isSolved } = attempt;
+  const { state, checks, isChecking, isSolved } = attempt;
   const start = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLUListElement>(null);
-  const failed = state.checks.filter((check) => check.passed === false);
+  const failed = checks.filter((check) => check.passed === false);
   // A broken rule comes first, because no other fix earns points until it's undone.
   const next = failed.find((check) => check.is_rule) ?? failed.at(0);
-  const isNextBelow = useIsBelowView(list, next ? state.checks.indexOf(next) : -1);
+  const isNextBelow = useIsBelowView(list, next ? checks.indexOf(next) : -1);
   const scrollToChecks = () => start.current!.parentElement!.scrollTo(0, start.current!.offsetTop);
   useLayoutEffect(() => {
     if (isSolved) scrollToChecks();
@@ -39,7 +39,7 @@ export function Checks({ attempt, language }: AttemptProps & { language: string 
           title={t("Checks")}
           onClick={scrollToChecks}
         >
-          {state.checks.map((check) => (
+          {checks.map((check) => (
             <span aria-hidden="true">
               <Mark attempt={attempt} check={check} />
             </span>
@@ -70,7 +70,7 @@ export function Checks({ attempt, language }: AttemptProps & { language: string 
       </div>
       <div class={styles.checks}>
         <ul ref={list} aria-label={t("Checks")} aria-busy={isChecking}>
-          {state.checks.map((check) => (
+          {checks.map((check) => (
             <li key={check.id} data-passed={check.passed}>
               <Mark attempt={attempt} check={check} />
               <div>

@@ -105,6 +105,6 @@ function connectChaosTest(attempt: Attempt, session: LabSession): void {
   };
   if (attempt.hasCheckLimit) return;
   driver.test = "due";
-  // The first check finds the starting cost and the first weakness.
-  if (attempt.state.points === null) queueMicrotask(driver.run);
+  // The first check finds the starting cost.
+  if (attempt.state.points === null) queueMicrotask(() => attempt.check(true));
 }

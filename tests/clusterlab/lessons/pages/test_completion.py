@@ -23,7 +23,7 @@ def test_looking_back_and_starting_over_keep_a_lesson_completed() -> None:
 
     context = home.build_context(run.person, "en")
     assert learner.state["step"] == steps[0].id
-    assert (context["done"], context["here"], context["may_repair"]) == (1, None, True)
+    assert (context["done"], context["here"]) == (1, None)
     assert student_work._lesson_work(Run.objects.get(), steps, student_work.Journals(set())).is_done
 
     learner.begin()

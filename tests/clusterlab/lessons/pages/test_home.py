@@ -79,15 +79,11 @@ def test_your_progress_comes_before_the_account_actions(outcome: str, passed: in
     assert f"Up next: {second.words['en'].title}" in progress
 
 
-def test_incidents_are_offered_to_who_has_met_pods() -> None:
-    learner = Learner("container-or-virtual-machine")
-    learner.begin()
-    Run.objects.update(step="", phase="", done_at=NOW)
-    assert "Fix an incident" not in learner.client.get("/").content.decode()
+def test_a_new_visitor_is_offered_survival_and_incidents(client) -> None:
+    main = client.get("/").text.partition("<main")[2]
 
-    Run.objects.update(lesson="who-decides-who-works")
-
-    assert "Fix an incident" in learner.client.get("/").content.decode()
+    assert 'href="/tasks#survival"' in main
+    assert 'href="/incident"' in main
 
 
 def test_after_a_class_the_course_goes_on_behind_its_lesson_and_the_task_can_be_finished() -> None:

@@ -86,7 +86,6 @@ def test_starting_with_the_second_course_does_not_lead_back_to_the_first(
 
     assert suggestion(person) == SECOND[1]
     assert [each["is_folded"] for each in context["courses"]] == [True, False]
-    assert context["may_repair"]
 
 
 def test_going_back_to_the_first_course_continues_it(person: Person) -> None:
