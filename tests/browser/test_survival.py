@@ -63,3 +63,23 @@ def test_a_learner_watches_a_failure_fixes_it_and_matches_the_best_cost(visit: V
 
     page.get_by_role("button", name="Next challenge").click()
     expect(page.locator("#task-title")).to_have_text("Survive the lunch rush")
+
+
+def test_a_phone_solves_the_first_level_by_touch_and_sees_the_win(visit: Visit) -> None:
+    visitor = visit(width=390, height=664, has_touch=True, is_mobile=True)
+    page = visitor.page
+    page.goto(f"{visitor.site.url}/tasks")
+    page.get_by_role("button", name="Survive any one node").tap()
+    expect(page.locator("#task")).to_contain_text("Your CPU: 1250m")
+    buttons = [page.get_by_role("button", name=f"Scale {each}") for each in ("pay up", "web down")]
+    for button in buttons:
+        expect(button).to_be_in_viewport()
+    # A stage that is a scrolling box of its own swallows the swipes that should scroll the picture.
+    expect(page.locator("#scene")).to_have_css("overflow-y", "visible")
+
+    for _ in range(10):
+        page.get_by_role("separator", name="Resize the panels").press("ArrowDown")
+    for button in buttons:
+        button.tap()
+
+    expect(page.get_by_role("button", name="Finish")).to_be_in_viewport(ratio=0.9)

@@ -34,13 +34,13 @@ export function fit(stage: HTMLElement, { fontPx, fontMinPx, steps, shape }: Arr
     }
   }
 
-  delete stage.dataset.scrolls;
+  delete stage.dataset.overflows;
   for (let px = fontPx; ; px = Math.max(fontMinPx, Math.floor(px * SHRINK))) {
     stage.style.setProperty("--font", `${px}px`);
     for (const part of parts) part.taken = 0;
     if (tighten(px > Math.max(fontMinPx, READABLE_PX) ? STEPS_BEFORE_SHRINKING : Infinity)) break;
     if (px > fontMinPx) continue;
-    stage.dataset.scrolls = "";
+    stage.dataset.overflows = "";
     break;
   }
   hideLongLabels(stage);

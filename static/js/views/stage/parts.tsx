@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { Box, classes } from "../../cluster/box.tsx";
+import { unbrokenFlags } from "../../cluster/flags.ts";
 import { PowerButton } from "../../cluster/power-button.tsx";
 import type { Store } from "../../core/store.ts";
 import { powerAction, press, whyNot } from "../../cluster/action.ts";
@@ -112,7 +113,7 @@ function TagView({ view, tag }: { view: View; tag: Tag }): VNode {
       {tag.look === "disk" && <Icon name="disk" />}
       {tag.pulse && <Pulse view={view} pulse={tag.pulse} />}
       {tag.gauge && <Gauge view={view} share={tag.gauge} />}
-      <span>{say(view, tag.text)}</span>
+      <span>{typeof tag.text === "string" ? unbrokenFlags(tag.text) : say(view, tag.text)}</span>
     </Box>
   );
 }
