@@ -84,7 +84,11 @@ def describe_running(attempt: Attempt) -> dict[str, Any]:
 
 def _rows(best: dict[str, tuple[int, int]]) -> list[dict[str, Any]]:
     """Return the entries of the task list, easiest first."""
-    rows = [_row(task, best.get(name)) for name, task in registry.listed_tasks().items() if not task.definition.survival]
+    rows = [
+        _row(task, best.get(name))
+        for name, task in registry.listed_tasks().items()
+        if not task.definition.survival
+    ]
     rows.append(
         {
             "name": "incident",

@@ -36,7 +36,9 @@ def best_scores(person: Person) -> dict[str, tuple[int, int]]:
 def winning_grades(person: Person, names: list[str]) -> dict[str, list[Grade]]:
     """Return the grades of the tries at some tasks that earned full marks, by name."""
     wins: dict[str, list[Grade]] = {}
-    for row in _graded(person).filter(name__in=names, points=F("max_points")).only("name", "result"):
+    for row in (
+        _graded(person).filter(name__in=names, points=F("max_points")).only("name", "result")
+    ):
         if grade := row.grade:
             wins.setdefault(row.name, []).append(grade)
     return wins

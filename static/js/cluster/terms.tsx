@@ -32,7 +32,7 @@ export function command(line: string, props: TermProps = {}): VNode {
         typeof part === "string" ? (
           unbrokenFlags(part)
         ) : (
-          <span class="term" data-term={part[1]} {...props}>
+          <span class={part[0].length > SHORT_COMMAND_MAX ? "term" : "term name"} data-term={part[1]} {...props}>
             {unbrokenFlags(part[0])}
           </span>
         ),

@@ -91,6 +91,19 @@ def check_the_service_figure_shows_each_outcome(page: Page, show: Show) -> None:
             assert axe_violations(page) == []
 
 
+@about("nobody-left-to-decide", "phone", "en")
+def check_a_challenge_shows_that_its_control_plane_is_down(page: Page, show: Show) -> None:
+    show("your-turn/challenge")
+    expect(page.locator("#place [data-blocked]")).to_be_in_viewport(ratio=0.9)
+
+
+@about("who-repairs-it-at-night", "phone", "en")
+def check_every_kind_of_wait_has_a_clock(page: Page, show: Show) -> None:
+    for position in ("asleep/run", "morning/run"):
+        show(position)
+        expect(page.locator("#column").get_by_role("timer")).to_be_visible()
+
+
 @about("two-programs-one-address", "laptop", "en")
 def check_the_pod_figure_shows_mount_paths_and_each_pods_tickets(page: Page, show: Show) -> None:
     paths, bicycles = (

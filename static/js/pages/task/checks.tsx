@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import type { RefObject, VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { phone } from "../../core/screen.ts";
 import { t } from "../../words.js";
 import { ANY_SURVIVED } from "../../workspace/chaos/driver.ts";
 import { pressed } from "../../workspace/text/prose.tsx";
@@ -28,6 +29,12 @@ export function Checks({ attempt, language }: AttemptProps & { language: string 
   useLayoutEffect(() => {
     if (isSolved) scrollToChecks();
   }, [isSolved]);
+  // On a phone, a finding makes the score tall enough to cover the hint button.
+  useLayoutEffect(() => {
+    if (!phone.matches || !next?.failure || isChecking) return;
+    const { parentElement: panel, nextElementSibling: score, offsetTop } = start.current!;
+    panel!.scrollTop = Math.max(panel!.scrollTop, offsetTop + score!.clientHeight - panel!.clientHeight);
+  }, [next?.failure, isChecking]);
   return (
     <>
       <div ref={start} />
@@ -51,7 +58,7 @@ export function Checks({ attempt, language }: AttemptProps & { language: string 
           <div class={styles.next}>
             <p lang={language}>
               {next.found && pressed(next.found)}{" "}
-              {!next.is_rule && (
+              {!next.is_rule && !next.failure && (
                 <>
                   {next.found && "· "}
                   {t("Goal:")} {pressed(next.expected)}

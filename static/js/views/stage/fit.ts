@@ -34,6 +34,9 @@ export function fit(stage: HTMLElement, { fontPx, fontMinPx, steps, shape }: Arr
     }
   }
 
+  // Trying to fit makes the stage short for a moment, and the browser then scrolls its viewport back up.
+  const viewport = "overflows" in stage.dataset ? stage.closest(".cluster-viewport") : null;
+  const scrolled = viewport?.scrollTop ?? 0;
   delete stage.dataset.overflows;
   for (let px = fontPx; ; px = Math.max(fontMinPx, Math.floor(px * SHRINK))) {
     stage.style.setProperty("--font", `${px}px`);
@@ -44,6 +47,7 @@ export function fit(stage: HTMLElement, { fontPx, fontMinPx, steps, shape }: Arr
     break;
   }
   hideLongLabels(stage);
+  if (scrolled) viewport!.scrollTop = scrolled;
 }
 
 /** A pod that's as wide as its request can be too narrow for its words. */
