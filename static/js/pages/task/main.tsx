@@ -45,7 +45,10 @@ function areas(session?: LabSession): WorkspaceProps {
   }
   const all = labAreas(session, { panels, mentioned, hasChaosTest: task.has_chaos_test, explains: attempt.mayExplain });
   const needsRoom = task.has_chaos_test && !phone.matches && all.guide.shown === "task";
-  return { ...all, guide: { ...all.guide, isPinned: true, hasNews: attempt.isSolved, fits: needsRoom ? "text" : all.guide.fits } };
+  return {
+    ...all,
+    guide: { ...all.guide, isPinned: true, hasNews: attempt.isSolved, fits: needsRoom ? "text" : all.guide.fits },
+  };
 }
 
 /** Open the lab when it's ready, and leave the page when the attempt no longer uses that lab. */

@@ -35,16 +35,19 @@ export function Frame({ editor }: { editor: Editor }): VNode {
     <>
       <div class="top-rows">
         <div class="head">
-{host.isLesson ? <FileTabs editor={editor} /> : (
-          <button
-            type="button"
-            class="file-name"
-            title={t("Files")}
-            aria-expanded={list !== "closed"}
-            onClick={() => editor.showList(list === "closed" ? "open" : "closed")}
-          >
-            {title ? <b class="mono">{title}</b> : t("Files")}
-          </button>)}
+          {host.isLesson ? (
+            <FileTabs editor={editor} />
+          ) : (
+            <button
+              type="button"
+              class="file-name"
+              title={t("Files")}
+              aria-expanded={list !== "closed"}
+              onClick={() => editor.showList(list === "closed" ? "open" : "closed")}
+            >
+              {title ? <b class="mono">{title}</b> : t("Files")}
+            </button>
+          )}
           <span class="save-status" data-saves={isFile || Boolean(object) || undefined}>
             {name && <SaveStatus files={files} />}
           </span>

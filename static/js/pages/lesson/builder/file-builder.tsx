@@ -6,6 +6,9 @@ import { t } from "../../../words.js";
 import styles from "./builder.module.css";
 import { type FilePieces, type Picks, nextBlank } from "./pieces.ts";
 
+/** The lines above a blank say what it is for. */
+const CONTEXT_PX = 48;
+
 /** Where indentation is the exercise, the choices differ only in their spaces. */
 const showSpaces = (choice: string) => choice.replace(/^ +/, (spaces) => "·".repeat(spaces.length));
 
@@ -29,7 +32,7 @@ export function FileBuilder({
     const last = box.children[part.lines.findLastIndex(({ choices }) => choices.length)] as HTMLElement | undefined;
     const showingLast = last ? last.offsetTop + last.offsetHeight - box.clientHeight : 0;
     // The selected line gives up the middle, so that the later blanks are in view too.
-    box.scrollTop = Math.max(top - box.clientHeight / 2, Math.min(top, showingLast));
+    box.scrollTop = Math.max(top - box.clientHeight / 2, Math.min(top - CONTEXT_PX, showingLast));
   }, [selected]);
 
   function choose(choice: string): void {

@@ -175,7 +175,9 @@ function Countdown({ player }: { player: Player }): VNode {
     <div class={styles.countdown}>
       {sentence(own || (!isFixed && reason) || whatToWatch(player))}
       {/* Counting down a few seconds would look like a time limit. */}
-      {isFixed && length < LONG_MS ? elapsedClock(now - begun) : (
+      {isFixed && length < LONG_MS ? (
+        elapsedClock(now - begun)
+      ) : (
         <p class={styles.time} role="timer" data-time>
           {span(isFastForward ? left / speed : left)} <small>{t("left")}</small>
         </p>
