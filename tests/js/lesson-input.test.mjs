@@ -194,3 +194,9 @@ test("a save during an Undo reaches the new lab, with the text that was saved", 
 
   assert.deepEqual([server.effects, dock.files.text], [["undo", "replicas: 2"], "replicas: 2 and more"]);
 });
+
+test("a failed control shows each error once, without the warnings", async () => {
+  const { errorsIn } = await import("../../static/js/pages/lesson/controls/controls.ts");
+
+  assert.equal(errorsIn("Warning: ignoring pods\nwill retry\nwill retry\nerror: timeout\n"), "will retry\nerror: timeout");
+});

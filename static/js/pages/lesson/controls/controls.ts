@@ -35,6 +35,10 @@ const READS = /^(curl|kubectl (get|exec|logs|describe|top|auth|--server\S*)) /;
 const isRepeatable = ({ kind, run }: Control) =>
   kind === "button" || (kind === "tap" && !run.join().includes("kubectl delete"));
 
+/** Leave out a failed command's warnings and retries. The terminal still has them. */
+export const errorsIn = (stderr: string): string =>
+  [...new Set(stderr.trim().split("\n"))].filter((line) => !line.startsWith("Warning:")).join("\n");
+
 /** One use of a control. */
 interface Request {
   control: Control;
@@ -50,7 +54,7 @@ export class Controls {
   @tracked accessor line = "";
   /** What that control printed, if it failed or if its output is the point. */
   @tracked accessor output = "";
-  #hasFailed = false;
+  @tracked accessor hasFailed = false;
   /** The requests that are waiting or running, oldest first. */
   @tracked accessor #requests: Request[] = [];
   @tracked accessor #running: Request[] = [];
@@ -125,7 +129,7 @@ export class Controls {
     const { state, step } = this.player.run;
     if (!["run", "see", "after"].includes(state.phase)) this.line = this.output = "";
     // A task with a goal has been solved in spite of that error.
-    if (this.#hasFailed && !step.do?.terminal) this.output = "";
+    if (this.hasFailed && !step.do?.terminal) this.output = "";
   }
 
   /** Add a use of a control to the page's input queue. */
@@ -176,8 +180,9 @@ export class Controls {
       ran: (command, hasFailed) => {
         // A blocked command can outlast its step.
         if (step !== run.state.step) return;
-        this.#hasFailed = hasFailed;
-        if (hasFailed || READS.test(command.line)) this.output = command.output[hasFailed ? "stderr" : "stdout"].trim();
+        this.hasFailed = hasFailed;
+        if (hasFailed) this.output = errorsIn(command.output.stderr);
+        else if (READS.test(command.line)) this.output = command.output.stdout.trim();
         dock.noteResult(command, hasFailed, true);
       },
     });

@@ -29,10 +29,13 @@ export function reopenButton({ dock }: Player): VNode | false {
 
 /** One message at a time: the hint in `children` while that's open, or else the coach's. */
 export function Feedback({ player, children }: { player: Player; children?: ComponentChildren }): VNode {
+  // A long error would push the advice about it out of view.
+  const { hasFailed } = player.controls;
   return (
     <>
-      <ControlResult player={player} />
+      {!hasFailed && <ControlResult player={player} />}
       {player.hint && children ? children : <CoachCard player={player} />}
+      {hasFailed && <ControlResult player={player} />}
     </>
   );
 }
