@@ -24,7 +24,7 @@ export function Sheet({ player }: { player: Player }): VNode {
   return (
     <div class={styles.builder}>
       {part.kind === "file" && <Facts player={player} subject={fileText(part, [])} />}
-      {offered && !offered.includes("___") && <p class={styles.draft}>{command(offered)}</p>}
+      {offered && <p class={styles.draft}>{command(offered)}</p>}
       {player.isPhone && part.kind === "file" && <Example player={player} file={part.name} />}
       {parts.length > 1 && (
         <div class={styles.pager}>

@@ -41,10 +41,10 @@ function noContainer(failure: Failure, name: string): Feedback {
       lookWith(failure, "ps -a"),
     );
   return {
-    symptom: t(
-      "`{name}` isn’t on the server that this command went to, but `{server}` has one. `-c` chooses the server.",
-      { name, server },
-    ),
+    symptom: t("`{name}` is on `{server}`, but that command ran on another machine. Use `-c {server}` to reach it.", {
+      name,
+      server,
+    }),
     cause: tryThis(`docker -c ${server} ${failure.verb} …`),
     isComplete: true,
   };

@@ -6,12 +6,21 @@ import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
 import styles from "./controls.module.css";
 
+/** An error ends with its cause. */
+const showEnd = (box: HTMLElement | null): void => box?.scrollTo(0, box.scrollHeight);
+
 export function ControlResult({ player: { dock, controls } }: { player: Player }): ComponentChildren {
   return (
     dock.shown !== "terminal" && (
       <>
         {controls.output && (
-          <pre class={styles.output} role="status" tabIndex={0}>
+          <pre
+            key={controls.hasFailed && controls.output}
+            ref={controls.hasFailed ? showEnd : undefined}
+            class={styles.output}
+            role="status"
+            tabIndex={0}
+          >
             {unbrokenFlags(controls.output)}
           </pre>
         )}

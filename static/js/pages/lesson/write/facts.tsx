@@ -1,4 +1,4 @@
-// The ports and labels that a file needs, for a phone, where the file covers the picture.
+// The ports, labels and taints that a file needs, for a phone, where the file covers the picture.
 
 import type { VNode } from "preact";
 import { Cube, Icon } from "../../../views/stage/icons.tsx";
@@ -14,6 +14,19 @@ const NEEDS_PODS = /targetPort|podSelector|httpGet|kind: (Service|PodDisruptionB
 /** `subject` is the text that the learner is working on. */
 export function Facts({ player, subject }: { player: Player; subject: string }): VNode | null {
   const { store } = player.lab;
+  // Only a step that draws taints has this table.
+  const tainted = Object.entries(store.table("placement")).filter(([, { taints }]) => taints?.length);
+  if (tainted.length) {
+    return (
+      <ul class={styles.facts} aria-label={t("Taints")} tabIndex={0} data-scrolls>
+        {tainted.map(([node, { taints }]) => (
+          <li key={node}>
+            <b>{node.split("/").at(-1)}</b> {taints.join(" · ")}
+          </li>
+        ))}
+      </ul>
+    );
+  }
   const isRouting = NEEDS_SERVICES.test(subject);
   const facts = isRouting
     ? allServices(store).map(({ name, ns, ports }) => ({ name, ns, ports: ports.map(({ port }) => port), labels: {} }))
