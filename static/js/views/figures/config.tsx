@@ -112,7 +112,7 @@ function Place({ copy: { how, at }, name }: { copy: Copy; name: string }): VNode
   const kind = {
     literal: t("Set in the manifest"),
     variable: t("Variable"),
-    folder: t("Mounted file"),
+    folder: t("Mounted folder"),
     "sub-path": t("subPath file"),
   }[how];
   return (

@@ -219,7 +219,7 @@ function Layers({ images, hasSizes, hasKind, showsEmpty }: Options & { images: I
     <div class={styles.layers}>
       {columns.map(({ key, tag = "", container, layers }, i) => (
         <div key={key} class={styles.top} style={{ gridArea: `1 / ${i + 1} / ${rows.length - layers.length + 2}` }}>
-          {container ? (
+          {container && (
             <Container row={container} form="open">
               {(container.own.length > 0 || showsEmpty) && (
                 <Chip isVacant>
@@ -228,7 +228,8 @@ function Layers({ images, hasSizes, hasKind, showsEmpty }: Options & { images: I
                 </Chip>
               )}
             </Container>
-          ) : (
+          )}
+          {tag && (
             <span title={tag}>
               {hasKind && <Note>{t("image")}</Note>}{" "}
               {wrappable((hasKind ? tag : nameOf(tag)).replace(/@sha256:(\w{4}).*/, "@$1…"))}
@@ -275,7 +276,12 @@ function Target({ server, ...options }: Options & { server: string }): VNode {
     Object.values(store.table("image")).find((row) => row.layers.at(-1) === layers.at(-1))?.created ?? 0;
   // The newest image is next to the lanes, and stays there when its container starts.
   const images = [
-    ...containersOn(store, server).map((container) => ({ key: container.key, container, layers: container.layers })),
+    ...containersOn(store, server).map((container) => ({
+      key: container.key,
+      container,
+      tag: container.image,
+      layers: container.layers,
+    })),
     ...imagesOn(store, server)
       .filter((row) => !row.containers)
       .map(({ names: [tag], layers }) => ({ key: tag, tag, layers })),
@@ -288,7 +294,7 @@ function Target({ server, ...options }: Options & { server: string }): VNode {
       class={styles.host}
       note={options.hasSizes && t("{n} MB on disk", { n: number(store.table("server")[server].disk / MB) })}
     >
-      {images.length ? <Layers images={images} {...options} /> : <Card isVacant>{t("nothing installed")}</Card>}
+      {images.length ? <Layers images={images} {...options} /> : <Card isVacant>{t("no image yet")}</Card>}
     </Machine>
   );
 }

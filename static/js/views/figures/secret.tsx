@@ -157,6 +157,7 @@ function Decoding({ spaces }: { spaces: Space[] }): VNode {
         <pre>
           {key}: <b>{encoded}</b>
         </pre>
+        {isDecoded && <Note level="warn">{t("Encoded, not encrypted")}</Note>}
       </Card>
       <Card names={["user"]} end="user" class={styles.user}>
         <Glyph name="person" /> <Note>{t("A stranger with no cluster access")}</Note>{" "}

@@ -162,7 +162,7 @@ const Kernel = ({
   version?: string | false;
 }): VNode => (
   <Thing names={names} class={classes(styles.system, styles.kernel)} level={isDown && "bad"}>
-    {isDown ? <Glyph name="burst" label={t("down")} /> : <Glyph name="gear" />} <b>{name}</b>{" "}
+    {isDown ? <Glyph name="broken" label={t("down")} /> : <Glyph name="gear" />} <b>{name}</b>{" "}
     {version && !isDown && <code>{version}</code>}
   </Thing>
 );

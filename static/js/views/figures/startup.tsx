@@ -78,7 +78,7 @@ export default function StartupFigure({ words: [app, ...sources] }: FigureProps)
         {row.stages.map(({ stage, detail }, i) => (
           <div key={i} role="listitem" aria-current={i === at ? "step" : undefined}>
             <span>
-              <b>{stageName(stage)}</b>{" "}
+              {i === at && row.is_stuck ? <b class={styles.failed}>✕ {stageName(stage)}</b> : <b>{stageName(stage)}</b>}{" "}
               {detail && (i === at || stage === "init" || stage === "sidecar") && <Note>{detail}</Note>}
             </span>
             {pod && i === at ? (
