@@ -116,7 +116,8 @@ steps:
     do:
       terminal: kubectl apply -f peek.yaml -n sandbox --as mina
       prints: *created
-      slips: {default: 'kubectl (?!.*sandbox)(?=.*(apply|create) ).*mina'}
+      slips: {default: 'kubectl (?!.*sandbox)(?=.*(apply|create) ).*mina', file: 'cat peek\.yaml$'}
+      progress: [file]
     run: {for: 20s, speed: 4}
     after: {light: [pod/peek]}
 
