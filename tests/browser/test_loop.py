@@ -42,6 +42,7 @@ def test_a_visitor_sees_why_prevents_the_outage_and_starts_a_challenge(visit, wi
     assert visitor.axe_violations() == []
 
     press(visitor, "Try to prevent it")
+    expect(page.locator("#loop, #scene [data-look=off]")).to_have_count(0)
     read(visitor, "Keep pay working")
     page.locator("#scene [data-name='deployment/pay'] button").last.click()
     press(visitor, "Break it again")
