@@ -27,7 +27,8 @@ def _wait_until_ready(lab: Lab, apps: list[str]) -> tuple[str, Trouble] | None:
     end = lab.now + READY_WITHIN
     while True:
         troubles = ((key, each.trouble) for key, each in read_apps(lab.world, apps) if each.trouble)
-        if (found := next(troubles, None)) is None or lab.now >= end:
+        found = next(troubles, None)
+        if found is None or found[1].key == "gone" or lab.now >= end:
             return found
         lab.advance(lab.now + LOOK_EVERY)
 

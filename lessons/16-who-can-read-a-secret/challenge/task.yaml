@@ -12,6 +12,7 @@ healthy: [web, db]
 checks:
   orders:
     points: 1
+    before: ["kubectl get secret db -o jsonpath='{.data.password}' | base64 -d > stored.txt"]
     do:
       - kubectl exec db-0 -- psql -U shop -c "ALTER USER shop PASSWORD '{password}'"
       - wait 5s
@@ -20,6 +21,7 @@ checks:
     near:
       stuck: pods("web").exists(p, p.status == "CreateContainerConfigError")
       old: pods("web").all(p, env(p.name, "DB_PASSWORD") == "open-sesame")
+      stale: file("stored.txt") == "{password}" && pods("web").exists(p, p.running && env(p.name, "DB_PASSWORD") != "{password}")
   secret:
     points: 1
     do:
@@ -47,6 +49,10 @@ partial:
     earns: [secret]
     do: [*delete, *create]
     says: {orders: old}
+  corrected-after-the-restart:
+    earns: [secret]
+    do: [*delete, kubectl create secret generic db --from-literal=password=typo, kubectl delete pods -l app=web, wait 20s, *delete, *create]
+    says: {orders: stale}
   plain-text:
     earns: [orders]
     do: ["kubectl set env deployment/web DB_PASSWORD={password}"]

@@ -30,6 +30,7 @@ checks:
       revived: pod("db-0").node == "{dead}"
       pending: pod("db-0").exists && pod("db-0").node == ""
       attached: objects("VolumeAttachment").exists(a, a.spec.nodeName == "{dead}")
+      no-shop: pod("db-0").ready && deployment("web").ready == 0
   disk:
     expect: '!has(object("pvc", "data-db-0").metadata.deletionTimestamp)'
     within: 1s
@@ -52,6 +53,10 @@ partial:
     earns: []
     says: {orders: short-key}
     do: [*open, "kubectl taint node {dead} out-of-service:NoExecute"]
+  without-the-shop:
+    earns: []
+    says: {orders: no-shop}
+    do: [*taint, *open, kubectl scale deployment web --replicas=0]
   force-delete:
     earns: []
     says: {orders: attached}
