@@ -7,3 +7,4 @@ OUTAGE_RESULT_KEPT_S = 600
 """A result only has to last until its page fetches it."""
 
 STORY_SUBJECT_LENGTH_MAX = 400
+"""A kind, a namespace and the longest name that an object can have."""

@@ -8,6 +8,7 @@ import { labUrl } from "../../core/lab.ts";
 import type { Moment } from "../../core/past.ts";
 import { sendAndWait } from "../../core/requests.ts";
 import type { State } from "../../core/rows.ts";
+import { phone } from "../../core/screen.ts";
 import { tracked } from "../../core/signals.ts";
 import { apply } from "../../state/fold.js";
 import type { Caption } from "../../views/stage/model/scene.ts";
@@ -69,6 +70,7 @@ class Story implements Narrator {
     batch(() => {
       session.actions.view("nodes");
       store.select(null);
+      if (phone.matches) session.tools.show("");
       this.loop.story = this;
       this.#show(0);
     });
