@@ -116,6 +116,11 @@ def other_words(parts: list[Part], scene: Scene) -> Iterator[str]:
         known = [*scene.get(role, []), *STANDARD_VALUES.get(role, [])]
         return [before + each + after for each in known if each != right][:1]
 
+    for part in parts:
+        taint, _, effect = part.text.rpartition(":")
+        if taint and effect in STANDARD_VALUES["effect"] and "/" not in taint:
+            # A built-in taint has a prefix, and its effect isn't the learner's choice.
+            yield from (f"{taint}:{each}" for each in STANDARD_VALUES["effect"] if each != effect)
     for index, value in wrong_parts(parts):
         text = parts[index].text
         if image := IMAGE.search(text):

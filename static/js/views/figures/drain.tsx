@@ -40,7 +40,7 @@ export default function DrainFigure({ words }: FigureProps): VNode {
     state: drain!.state === "running" ? "flowing" : "connected",
     color: "var(--ok)",
     hasArrow: true,
-    label: !hasShield && t("evict"),
+    label: t("evict"),
     description: t("Evictions reach {node}", { node }),
   }));
   const guards = (budget && !evictions.length ? protectedNodes(store, budget) : []).map((node): Wire => ({

@@ -138,3 +138,9 @@ def test_pieces_do_not_reveal_a_hidden_solution(learner, settings, request_name)
     settings.HIDE_SOLUTIONS = True
     learner.act("poll")
     assert learner.state["pieces"] == []
+
+
+def test_a_taint_is_offered_with_each_effect():
+    (command,) = build_pieces([Command("kubectl taint node worker-3 a=b:NoExecute")], {})
+
+    assert {"a=b:NoExecute", "a=b:NoSchedule", "a=b:PreferNoSchedule"} <= set(command.pieces)
