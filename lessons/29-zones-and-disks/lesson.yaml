@@ -98,7 +98,7 @@ steps:
     after: {light: [volumes]}
 
   - id: stuck
-    # Where the disk is attached would give the diagnosis away.
+    # Saying that the new pod waits for the disk would give the diagnosis away.
     figures: &symptoms [zones web symptoms]
     controls: [power]
     predict:

@@ -1,6 +1,6 @@
 """`zones SERVICE [symptoms]`: the workers by zone, their zonal disks and the requests to a Service.
 
-A disk is drawn in its zone, with a cable to its worker. `symptoms` hides the cable to a dead worker until explanations
+A disk is drawn in its zone, with a cable to its worker. `symptoms` hides which worker waits for a disk until explanations
 are shown. `volumes` highlights the disks, and `queue` the Pending pods.
 """
 

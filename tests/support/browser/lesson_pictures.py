@@ -149,7 +149,7 @@ def check_an_eviction_bounces_until_there_is_a_spare_pod(page: Page, show: Show)
 def check_the_cable_follows_the_attachment(page: Page, show: Show) -> None:
     holder = page.locator("#place [data-node]:has([data-plugged]) header b")
     holders = {
-        "why/do": [],
+        "why/do": ["worker-1"],
         "why/after": ["worker-1"],
         "release/after": ["worker-2"],
         "return/do": [],

@@ -16,6 +16,9 @@ import styles from "./zones.module.css";
 
 export const topics = ["volumes"];
 
+/** This taint is long, so its effect only appears when it's the wrong one. */
+const USUAL_EFFECT = /(?<=\/out-of-service.*):NoExecute$/;
+
 export default function ZonesFigure({ words }: FigureProps): VNode {
   const { store, explains } = useView();
   const { app, workers } = parseNames(store, words);
@@ -68,14 +71,14 @@ interface ZoneProps {
   lacksDisk: boolean;
   /** The side on which the next zone is. */
   neighbor: "left" | "right";
-  /** Leaves it open whether a dead worker still holds its disk. */
+  /** Draws the cable, but doesn't say that anything waits for it. */
   hidesCause: boolean;
 }
 
 function Zone({ name, workers, disks, lacksDisk, neighbor, hidesCause }: ZoneProps): VNode {
   const { store } = useView();
   const isOff = (node: string) => store.table("machine")[node]?.power === "off";
-  const plugged = disks.filter(({ attachment }) => attachment && !(hidesCause && isOff(attachment.node)));
+  const plugged = disks.filter(({ attachment }) => attachment);
   const title = t("Zone {zone}", { zone: name });
   return (
     <div
@@ -86,13 +89,16 @@ function Zone({ name, workers, disks, lacksDisk, neighbor, hidesCause }: ZonePro
       data-off={workers.every(isOff) || undefined}
     >
       <b data-term="zone">{title}</b>
-      <Diagram class={styles.inside} wires={plugged.flatMap(wiresOf)}>
+      <Diagram
+        class={styles.inside}
+        wires={plugged.flatMap((disk) => wiresOf(hidesCause ? { ...disk, waiting: [] } : disk))}
+      >
         <div class={styles.workers}>
           {workers.map((node) => (
             <Worker key={node} name={node}>
               {visibleTaints(store, node).map((taint) => (
                 <Chip key={taint} names={["taint"]} level="warn" class={styles.taint} data-term="taint">
-                  {t("Taint: {key}", { key: taint.replace(/:\w+$/, "") })
+                  {t("Taint: {key}", { key: taint.replace(USUAL_EFFECT, "") })
                     .split(/(?<=[/ ])/)
                     .map((part: string, i: number) => (
                       <span key={i}>{part}</span>
@@ -108,7 +114,7 @@ function Zone({ name, workers, disks, lacksDisk, neighbor, hidesCause }: ZonePro
           ))}
         </div>
         {disks.map((disk) => (
-          <DiskPlace key={disk.claim} disk={disk} isPlugged={plugged.includes(disk)} neighbor={neighbor} />
+          <DiskPlace key={disk.claim} disk={disk} hidesCause={hidesCause} neighbor={neighbor} />
         ))}
         {lacksDisk && !disks.length && (
           <div class={styles.absent}>
@@ -144,18 +150,22 @@ function wiresOf({ claim, attachment, waiting }: ZonalDisk): Wire[] {
 
 function DiskPlace({
   disk: { claim, zone, contents, attachment, hasUnplacedPod },
-  isPlugged,
+  hidesCause,
   neighbor,
-}: { disk: ZonalDisk; isPlugged: boolean } & Pick<ZoneProps, "neighbor">): VNode {
+}: { disk: ZonalDisk } & Pick<ZoneProps, "neighbor" | "hidesCause">): VNode {
   const name = nameOf(claim);
   const limit = t("can’t leave zone {zone}", { zone });
   return (
     <div class={styles.place} data-neighbor={neighbor}>
       <div class={styles.status}>
-        {isPlugged ? <Status attachment={attachment!} /> : !attachment && <Note>{t("not attached")}</Note>}
+        {attachment ? !hidesCause && <Status attachment={attachment} /> : <Note>{t("not attached")}</Note>}
       </div>
       <Thing object={["PersistentVolumeClaim", claim]} names={[`disk/${name}`]} class={styles.disk}>
-        {!isPlugged && <span class={styles.loose}>{attachment ? <b>?</b> : <i />}</span>}
+        {!attachment && (
+          <span class={styles.loose}>
+            <i />
+          </span>
+        )}
         <Disk name={t("Disk for {name}", { name })} term="zonal-disk" contents={contents} end={claim} />
       </Thing>
       {hasUnplacedPod && !attachment && (
