@@ -50,6 +50,7 @@ function App({ row }: { row: KeyedContainer }): VNode {
       {own.length > 0 && <Note>{t("container")}</Note>}
       <Container
         row={row}
+        name={row.app}
         {...(!row.alive && (row.exit_code ? { status: "bad", badge: t("can’t start") } : { badge: t("stopped") }))}
       >
         {libraries

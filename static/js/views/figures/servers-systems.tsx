@@ -43,17 +43,21 @@ const VmApp = ({ vm: { key, app, state, serves }, ...rest }: Partial<TileProps> 
 
 /** Above the server's own operating system, area is memory. */
 export function Systems({ server, containers }: Props): VNode {
-  const { store } = useView();
+  const view = useView();
+  const { store } = view;
   const { memory, system, free } = store.table("server")[server];
   const all = vmsOn(store, server);
   const [vms, running] = [all.filter(({ state }) => state !== "off"), containers.filter(({ takes }) => takes)];
+  const booting = vms.map(({ key }) => store.table("machine")[key]).findLast(({ power }) => power === "booting");
   const room = Math.max(1, memory - system - sum(vms.map((vm) => vm.memory)));
   return (
     <>
       <div class={styles.tally}>
         <b>{counted([...vms.map(() => ({ isVirtual: true })), ...running])}</b>{" "}
-        <Note>
-          {t("{free} of {all} free", { free: units("memory", free), all: amount("memory", memory, Math.round) })}
+        <Note level={booting && "warn"}>
+          {booting
+            ? t("booting {span}", { span: span(between(booting.since, view.now)) })
+            : t("{free} of {all} free", { free: units("memory", free), all: amount("memory", memory, Math.round) })}
         </Note>
       </div>
       <div class={styles.floors}>
@@ -81,7 +85,7 @@ export function Systems({ server, containers }: Props): VNode {
           </div>
         </div>
         <Thing names={["system"]} class={styles.system}>
-          <Glyph name="gear" /> <b>{running.length > 1 ? t("one shared OS") : t("the server’s OS")}</b>
+          <Glyph name="gear" /> <b>{running.length > 1 && !vms.length ? t("one shared OS") : t("the server’s OS")}</b>
         </Thing>
       </div>
       <Row class={styles.stopped}>
@@ -114,7 +118,7 @@ function Tower({ vm, share }: { vm: Vm; share: number }): VNode {
       >
         <Glyph name="gear" label={readyAt ? t("booting") : undefined} />
         <b>{t("OS")}</b>
-        <small>{readyAt ? span(elapsed) : vm.key}</small>
+        <small>{vm.key}</small>
       </div>
     </Thing>
   );
