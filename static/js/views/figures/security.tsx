@@ -64,7 +64,7 @@ function attacksOn({
 export default function SecurityFigure({ words: [app, ...options] }: FigureProps): VNode {
   const { store } = useView();
   const pod = podsOf(store, app).at(-1);
-  const row = pod?.runs ? store.table("security")[`Pod/${pod.key}`] : undefined;
+  const row = pod?.runs || pod?.state === "start" ? store.table("security")[`Pod/${pod.key}`] : undefined;
   const namespace = Object.values(store.table("workload")).find((each) => each.name === app)?.ns ?? "default";
   return (
     <Stack class={styles.security}>
@@ -150,7 +150,7 @@ function Admission({ deployment }: { deployment: string }): VNode {
   return (
     <div class={styles.admission}>
       <Card object={["Deployment", deployment]}>
-        <Title kind="Deployment" name={nameOf(deployment)} />
+        <Note>{t("New pods")}</Note> <Title name={nameOf(deployment)} />
       </Card>
       <Attempt
         outcome={isRejected ? "bounces" : "passes"}
