@@ -46,14 +46,14 @@ export function FileBuilder({
     <>
       <ol ref={file} class={styles.file} aria-label={part.name} lang="en" data-scrolls>
         {part.lines.map(({ prefix, choices, initial }, index) => (
-          <li key={index}>
+          <li key={index} style={{ "--indent": `${prefix.length - prefix.trimStart().length}ch` }}>
             {choices.length ? (
               <button type="button" aria-pressed={index === selected} onClick={() => select(index)}>
                 {prefix}
                 <b>{picks[index] ?? (initial || "___")}</b>
               </button>
             ) : (
-              prefix
+              <span>{prefix}</span>
             )}
           </li>
         ))}

@@ -39,7 +39,9 @@ export function Screen({ player }: { player: Player }): VNode {
   const wasRewound = step.resets === state.phase && !["debrief", "rule"].includes(state.phase);
   // Feedback on this task matters more than the verdict on an earlier answer.
   const needsRoom = player.isDoing && Boolean(player.coach.message || player.hint);
-  const showsOutcome = ["run", "after"].includes(state.phase);
+  // An outcome comes before its verdict. So does an instruction in the few lines above a phone's tool.
+  const isVerdictLast =
+    ["run", "after"].includes(state.phase) || (player.isPhone && player.isDoing && Boolean(player.dock.shown));
   return (
     <>
       <TaskCredit player={player} />
@@ -48,10 +50,10 @@ export function Screen({ player }: { player: Player }): VNode {
           <Ending player={player} />
         ) : (
           <>
-            {!showsOutcome && !needsRoom && verdicts(player.run)}
+            {!isVerdictLast && !needsRoom && verdicts(player.run)}
             {wasRewound && <p class="kicker">↺ {t("Lab rewound")}</p>}
             {firstUsesOnly(state.waits ? caughtUp() : PHASES[state.phase](player))}
-            {showsOutcome && <div class={styles.verdicts}>{verdicts(player.run)}</div>}
+            {isVerdictLast && !needsRoom && <div class={styles.verdicts}>{verdicts(player.run)}</div>}
             {player.isExperimenting ? (
               <>
                 <ControlPanel player={player} />

@@ -14,7 +14,7 @@ import { StepPrompt } from "./step-prompt.ts";
 import { taskFiles } from "./task-files.ts";
 
 const SHORT_OUTPUT_LINES = 20;
-const CHANGES = /^kubectl (apply|autoscale|create|delete|expose|label|run|scale|set) /;
+const CHANGES = /^kubectl (apply|autoscale|create|delete|expose|label|patch|run|scale|set|taint) /;
 
 export class LessonTools extends Tools {
   /** The tools that the learner has met. Only these get a tab. */

@@ -21,7 +21,7 @@ export function Facts({ player, subject }: { player: Player; subject: string }):
       <ul class={styles.facts} aria-label={t("Taints")} tabIndex={0} data-scrolls>
         {tainted.map(([node, { taints }]) => (
           <li key={node}>
-            <b>{node.split("/").at(-1)}</b> {taints.join(" · ")}
+            <b>{node}</b> {taints.join(" · ")}
           </li>
         ))}
       </ul>
