@@ -18,13 +18,16 @@ checks:
       - kubectl label namespace default pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=latest --overwrite
       - kubectl delete replicaset -l app={app}
       - wait 5s
-    expect: deployment("{app}").ready > 0 && deployment("{app}").image.contains("busybox")
+    expect: >-
+      deployment("{app}").ready > 0 && deployment("{app}").image.contains("busybox")
+      && pods("{app}").exists(p, p.age <= seconds() && request("http://localhost:8080/", p.name).code != 0)
     within: 20s
     holds: 3s
     near:
       root: pods("{app}").exists(p, p.status == "CreateContainerConfigError")
       host-path: object("Deployment", "{app}").spec.template.spec.volumes.exists(v, has(v.hostPath))
       rejected: size(pods("{app}")) == 0 && deployment("{app}").replicas > 0
+      silent: deployment("{app}").ready > 0 && deployment("{app}").image.contains("busybox")
   writes:
     points: 2
     # A pod from before the learner's last change mustn't take the write.
@@ -87,6 +90,10 @@ partial:
       - *context
       - sed -i /runAsUser/d app.yaml
       - *apply
+  no-server:
+    earns: [writes]
+    says: {runs: silent}
+    do: [*volume, *context, "sed -i 's/command:.*/command: [sleep, infinity]/' app.yaml", *apply]
   only-the-volume:
     earns: []
     says: {runs: rejected}
