@@ -57,9 +57,11 @@ def _hint(attempt: Attempt, translate: Translate) -> Json:
     )
     app, change = next(fixes, (victim, None))
     advice = change.reason if change else None
-    # The picture has buttons for this one.
+    # The picture has buttons for these.
     if change and change.field == "spec.replicas":
         advice = say("scale-to", app=app.name, count=int(change.value))
+    elif change and "topologySpread" in change.field and attempt.failure.kind == NODE:
+        advice = say("make-room", app=app.name)
     cause = next((e for e in cell.causes if e.params.get("app") == app.name), cell.causes[0])
     return {
         "cause": put_into_words(cause, translate),
@@ -86,6 +88,8 @@ def _explain(match: Match, verdict: Verdict, survivors: int) -> Iterator[Reason]
         if verdict.outcome == BETTER and before and after and after < before:
             yield say("sooner", time=before - after)
         yield from attempt.worst[1].causes[:1]
+        if after is None and before is not None:
+            yield say("never-back")
     elif match.repeat.kind == TRAFFIC:
         yield say("kept-up", app=app)
     elif survivors:

@@ -55,7 +55,10 @@ def _tell_ending(scene: Scene) -> Line | None:
         return Line(problems[:1], [*scene.app_parts, "queue"], command) if problems else None
     count, time = sum(outage.failed.values()) // PARTS, outage.end - survey.action.at
     if not count:
-        return Line([say("unharmed", time=time)], light, command)
+        was_tested = scene.tables.get("route") and survey.first("pod-evicted")
+        return Line(
+            [say("unharmed", time=time), say("spread") if was_tested else None], light, command
+        )
     if not outage.is_preventable:
         return Line([say("cost", time=time, count=count), say("not-the-app")], ["ingress"], command)
     overlap = say("overlap") if len(outage.actions) > 1 else None

@@ -72,6 +72,16 @@ def test_a_rematch_survives_a_reload_and_leads_back_to_the_first_try(visit):
     expect(caption).to_contain_text("The apps have recovered")
 
 
+def test_a_harmless_failure_says_why_and_offers_another_worker(visit):
+    visitor = visit(panels="").open_lab()
+    break_lab(visitor, "worker-2", 420)
+    read(visitor, "Other pods took over")
+
+    press(visitor, "Try another worker")
+
+    read(visitor, "4 workers run")
+
+
 def test_a_remote_steps_through_an_election_in_present(visit):
     visitor = visit(panels="").open_lab()
     page, caption = visitor.page, visitor.page.locator("[data-present] [data-caption]")

@@ -135,3 +135,19 @@ def test_a_change_is_judged_under_the_same_traffic(failure, change, outcome):
 
     assert result["outcome"] == outcome
     assert result["detail"]
+
+
+def test_a_second_pod_that_only_fit_beside_the_first_gets_advice_without_yaml():
+    full = "kubectl cordon worker-1 worker-2 worker-4; kubectl delete pod report; wait 40"
+
+    result = describe_verdict(match_of(POWER_OFF), verdict_on(f"{full}; {TWO_PODS}"), str)
+
+    assert "didn’t recover" in result["detail"]
+    assert result["hint"]["advice"] == "Make room on another worker, and add a pay pod."
+
+
+@pytest.mark.parametrize("seconds", [0, 3, 7, 40])
+def test_a_second_pod_wins_whenever_it_is_added(seconds):
+    attempt = verdict_on(f"wait {seconds}; {TWO_PODS}; wait {seconds}").attempt
+
+    assert (attempt.lost, attempt.lost_to_cluster) == (0, 0)

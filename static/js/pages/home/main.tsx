@@ -126,7 +126,7 @@ function draw(): void {
           : error.value ||
             (victim.value
               ? t("Starting the lab…")
-              : t("Four machines run this shop. Power one off, and see what happens."))}
+              : t("Each cube is a pod: one running copy of an app. Power off a machine, and see what happens."))}
       </p>
       {stage && !stage.speed && <a href={`${labUrl}#why`}>{t("See why, step by step")}</a>}
     </>,
@@ -137,7 +137,10 @@ function draw(): void {
 // The whole card is easier to hit than its button.
 place.addEventListener("click", ({ target }) => {
   const node = (target as Element).closest<HTMLElement>("[data-node]")?.dataset.node;
+  const stage = currentStage();
   if (node && !victim.value) powerOff(node);
+  // The demo is over, but the lab's own page can do whatever this click was for.
+  else if (stage && !stage.speed) location.assign(labUrl);
 });
 
 fetch(place.dataset.frame!)

@@ -20,7 +20,7 @@ export function stageOf(node: string, now: Tables): Stage {
   if (lost.phase === "waiting")
     return {
       speed: 60,
-      sentence: t("The cluster has noticed. It waits a while, in case the machine is only rebooting."),
+      sentence: t("The cluster has noticed. It waits in case the machine is only rebooting, so we’re fast-forwarding."),
     };
   if (Object.values(now.table("outage")).at(-1)?.end === null)
     return { speed: 8, sentence: t("The wait is over. New pods are starting on the other machines.") };

@@ -37,7 +37,9 @@ export function ViewBar({ session, explains, overlays, children }: Props): VNode
         ? session.showTrace()
         : actions.view(view as View);
   const tabs = <Tabs label={t("View")} tabs={views} selected={selected} onSelect={show} />;
-  const problems = isCluster && <ProblemMenu session={session} explains={explains} />;
+  const problems = isCluster && session.overlay?.name !== "chaos" && (
+    <ProblemMenu session={session} explains={explains} />
+  );
   const details = (
     <button
       type="button"

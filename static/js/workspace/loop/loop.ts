@@ -2,6 +2,9 @@
 
 import { loadChunk } from "../../core/chunks.ts";
 import type { Turn } from "../../core/input-queue.ts";
+import type { OutageRow } from "../../core/fact-rows.ts";
+import { labUrl } from "../../core/lab.ts";
+import { send } from "../../core/requests.ts";
 import { tracked } from "../../core/signals.ts";
 import { storage } from "../../storage.js";
 import type { Caption } from "../../views/stage/model/scene.ts";
@@ -36,25 +39,41 @@ export class Loop {
     return `clusterlab.rematch.${this.session.id}`;
   }
 
-  /** Return the caption's buttons. An overload only ends once someone acts, so its rematch doesn't wait for that. */
+  /** Return the caption's buttons. Some outages never end by themselves, so the offer comes once Kubernetes has reacted. */
   actionsFor(caption: Caption): CaptionAction[] {
     const outage = Object.values(this.session.lab.store.table("outage")).at(-1);
     const offer = this.offerFor(caption);
     const why = { label: t("Why?"), isBusy: this.awaited === "why", onClick: () => this.explain(caption) };
-    const isDue = outage?.end !== null || outage.rematch === "traffic";
+    const isDue = outage?.end !== null || ["replacing", "failing"].includes(outage.phases.at(-1)![1]);
     return offer && isDue ? [why, offer] : caption.level || caption.about ? [why] : [];
   }
 
-  /** Return the button that starts a rematch of the outage on screen, if it has one. */
+  /** Return the button that leads on from the outage on screen: a rematch, or else another failure. */
   offerFor({ about }: Caption): CaptionAction | undefined {
     const { store } = this.session.lab;
     const { at } = store.past;
-    if (!this.follow || about !== "outage" || !Object.values(store.table("outage")).at(-1)?.rematch) return undefined;
+    const outage = Object.values(store.table("outage")).at(-1);
+    if (!this.follow || about !== "outage" || !outage) return undefined;
+    if (!outage.rematch) return this.#offerUndo(outage);
     return {
       label: t("Try to prevent it"),
       isMain: true,
       isBusy: this.awaited === "rematch",
       onClick: () => this.wait("rematch", async () => (await loadNarrators()).startRematch(this, at)),
+    };
+  }
+
+  /** A second lost worker would overload the rest, so this one is undone first. */
+  #offerUndo({ end, nodes, actions }: OutageRow): CaptionAction | undefined {
+    const story = Object.entries(this.session.lab.store.live.story ?? {});
+    const isLatestAction = actions.join() === story.findLast(([, { action }]) => action)?.[0];
+    if (end === null || nodes.length !== 1 || !isLatestAction) return undefined;
+    const undo = async () => this.follow!((await send<{ lab: string }>(labUrl("undo"), {})).lab);
+    return {
+      label: t("Try another worker"),
+      isMain: true,
+      isBusy: this.awaited === "undo",
+      onClick: () => this.wait("undo", undo),
     };
   }
 

@@ -117,7 +117,11 @@ class Rematch implements Narrator {
         claims: [],
       },
       captionActions: () => [
-        { label: t("Hint"), onClick: () => this.#prepare(!this.#showsHint) },
+        {
+          label: t("Hint"),
+          isBusy: loop.awaited === "hint",
+          onClick: () => loop.wait("hint", () => this.#toggleHint()),
+        },
         {
           label: t("Back to first try"),
           isBusy: loop.awaited === "return",
@@ -127,11 +131,26 @@ class Rematch implements Narrator {
     };
   }
 
+  /** A hint is about the lab as it is, so a changed lab is tried first, out of sight. */
+  async #toggleHint(): Promise<void> {
+    if (!this.#showsHint && this.#latestChange) await this.#judge();
+    this.#prepare(!this.#showsHint);
+  }
+
+  async #judge(): Promise<Verdict> {
+    const verdict = await move<Verdict>({ do: "try", ticket: this.match.ticket });
+    this.match.hint = verdict.hint ?? {
+      cause: t("That should work."),
+      advice: t("When you’re ready, break it again."),
+      light: [],
+    };
+    return verdict;
+  }
+
   async #breakAgain(): Promise<void> {
     const { session } = this.loop;
     const { store } = session.lab;
-    const verdict = await move<Verdict>({ do: "try", ticket: this.match.ticket });
-    this.match.hint = verdict.hint ?? this.match.hint;
+    const verdict = await this.#judge();
     batch(() => {
       session.actions.view("nodes");
       session.tools.show("");

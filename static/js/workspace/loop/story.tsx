@@ -80,9 +80,9 @@ class Story implements Narrator {
       stop();
       this.loop.story = null;
       if (this.#showsEvidence) {
- session.why = null;
- if (session.panel === "story") session.showTab("");
- }
+        session.why = null;
+        if (session.panel === "story") session.showTab("");
+      }
       if (isShown) store.past.leave();
     });
   }

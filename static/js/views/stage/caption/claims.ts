@@ -96,7 +96,8 @@ const SENTENCES = {
         )
       : t("The apps recovered in {span}, and no requests failed.", { span: span(ms) }),
   "others-served": () => t("Other pods took over. Can you find a failure that hurts?"),
-  unpreventable: () => t("No app setting helps when an ingress controller dies. Try another worker."),
+  unpreventable: () =>
+    t("No app setting helps when an ingress controller dies. Can you find a failure that you could prevent?"),
   "no-owner": (params: Name) => t("The {name} pod has no owner, so nothing replaces it.", params),
   "pods-stay": (params: Name) => t("The new pods stay where they are, even if {name} returns.", params),
 
