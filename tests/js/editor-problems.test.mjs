@@ -14,3 +14,7 @@ test("the warning about a first apply is explained as harmless", () => {
 test("a serious warning isn't buried under the harmless one", () => {
   assert.deepEqual(report(HARMLESS, SERIOUS).problems.map(({ text }) => text), [SERIOUS]);
 });
+
+test("only a serious warning is shown unfolded", () => {
+  assert.deepEqual([report(HARMLESS).hasWarning, report(SERIOUS).hasWarning], [false, true]);
+});

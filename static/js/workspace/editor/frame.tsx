@@ -102,7 +102,7 @@ export function Frame({ editor }: { editor: Editor }): VNode {
       <ul class="problems" aria-live="assertive">
         {isFolded && !editor.hasLineNote && (
           <li class="noted">
-            <details>
+            <details open={editor.report.hasWarning}>
               <summary>{t("What kubectl said")}</summary>
               {problems.map(({ text }) => (
                 <p>{text}</p>

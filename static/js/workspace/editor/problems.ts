@@ -35,6 +35,8 @@ export interface Report {
   /** Whether the only errors are about fields that can't change. */
   isImmutable?: boolean;
   isFromKubectl?: boolean;
+  /** Whether kubectl accepted the file with a warning that is worth reading. */
+  hasWarning?: boolean;
   advice?: Advice;
 }
 
@@ -95,6 +97,7 @@ export function reportOutcome({ lines, problems, status }: Outcome, context: Con
       message: stdout.slice(-3).join(" · ") || t("applied"),
       tone: "good",
       isFromKubectl: true,
+      hasWarning: important.length > 0,
       problems: [...located, ...warnings],
     };
   }

@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { command } from "../../../cluster/terms.tsx";
-import { IconButton } from "../../../ui/button.tsx";
+import { Button, IconButton } from "../../../ui/button.tsx";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
 import { Facts } from "../write/facts.tsx";
@@ -32,7 +32,9 @@ export function Sheet({ player }: { player: Player }): VNode {
             {index + 1}/{parts.length} · {part.kind === "file" ? part.name : t("Command")}
           </p>
           <IconButton icon="previous" label={t("Previous part")} onClick={() => build.turnTo(index - 1)} />
-          <IconButton icon="next" label={t("Next part")} onClick={() => build.turnTo(index + 1)} />
+          <Button aria-disabled={!build.hasNext} onClick={() => build.turnTo(index + 1)}>
+            {t("Next part")}
+          </Button>
         </div>
       )}
       {part.kind === "file" ? (
