@@ -85,9 +85,9 @@ if (!isProjector && !document.getElementById("class-goal")) session.startSidePan
 flush();
 if (!isProjector) startTooltips();
 startCopyButtons();
-// The home page's demo links to the story of its outage.
+// The home page's demo links to the story of its outage. The first frame may be a cached one from before that.
 effect(() => {
-  if (!lab.store.loaded || location.hash !== "#why") return;
+  if (location.hash !== "#why" || !Object.values(lab.store.table("outage"))[0]?.end) return;
   history.replaceState(null, "", location.pathname + location.search);
   untracked(() => session.loop?.explain(captionOf(lab.store)));
 });
