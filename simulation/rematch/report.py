@@ -40,7 +40,7 @@ def describe_verdict(match: Match, verdict: Verdict, translate: Translate) -> Js
         "detail": " ".join(put_into_words(each, translate) for each in details),
         "hint": None if outcome == WON else _hint(attempt, translate),
         "light": [f"pod/{each}" for each in survivors] if outcome == WON else [f"service/{app}"],
-        "decisive_ms": max(SECOND, failing[0][0]) if failing else DECIDED[match.repeat.kind],
+        "decisive_ms": sum(failing[0]) // 2 if failing else DECIDED[match.repeat.kind],
         "tries": [_describe_attempt(each) for each in (match.first, attempt)],
         "recording": record_failure(start, attempt.failure, attempt.result, ["problems"]),
     }

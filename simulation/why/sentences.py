@@ -40,7 +40,7 @@ SENTENCES = {
     "why-spread": "Pods on the other workers served every customer.",
     "why-cost": "After {time} and {count} failed requests, the apps were back.",
     "why-not-the-app": "They failed at the Ingress, so no app setting would have helped.",
-    "why-overlap": "That includes other failures at the same time.",
+    "why-overlap": "That includes other failures that came close to it.",
     "why-no-second-pod": "The weak spot: {app} had no second pod to take over.",
     "why-too-few-left": "The weak spot: {app} lost {lost} of its {total} pods together.",
     # The control plane

@@ -55,6 +55,9 @@ def _latest_outage(lab: Lab) -> Subject:
         on_nodes = [e for e in outage.actions if e.reason.params.get("node") in worst["nodes"]]
         commands = [e for e in outage.actions if "node" not in e.reason.params]
         return Subject(on_nodes or commands, outage, worst["service"])
+    # While no request fails, the caption is about the workers that are still missing.
+    if awaited := [e for e in outage.actions if e.reason.params.get("node") in log.missing]:
+        return Subject(awaited, outage)
     hurt = [name for name in outage.failed if name in routes and outage.is_preventable]
     route = max(hurt, key=outage.failed.__getitem__, default=None)
     return Subject(outage.actions, outage, routes[route].service if route else "")

@@ -113,3 +113,9 @@ def test_a_command_that_changed_no_route_is_not_blamed():
     )
 
     assert "delete ingress" in lab.story("outage")[0].sentences[0].params["command"]
+
+
+def test_a_worker_that_is_still_missing_comes_before_one_that_is_back():
+    steps = story_of("cut worker-3; wait 9; power-off worker-2; heal worker-3; wait 30")
+
+    assert steps[0].sentences[0].params == {"node": "worker-2"}

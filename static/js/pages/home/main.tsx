@@ -45,6 +45,7 @@ const viewport = new Viewport(place);
 keepDrawn(draw);
 
 async function powerOff(node: string): Promise<void> {
+  lab.value = null;
   victim.value = node;
   error.value = "";
   try {
@@ -56,7 +57,6 @@ async function powerOff(node: string): Promise<void> {
     const { pathname, search } = new URL(response.url);
     labUrl = pathname + search;
     lab.value = new Lab(`/ws${labUrl}`, { moved: () => location.reload() });
-    effect(follow);
     await lab.value.order({ do: "power-off", node });
   } catch {
     lab.value?.leave();
@@ -82,21 +82,29 @@ function follow(): void {
   if (!stage || stage.speed === speed) return;
   const done = setSpeed(stage.speed);
   // Once the outage is over, the lab belongs to the free lab's page.
-  if (!speed) done.then(() => lab.value!.leave());
+  const finished = lab.value!;
+  if (!speed) done.then(() => finished.leave());
 }
+
+effect(follow);
 
 // Otherwise the Lab link would open this lab while it's still racing ahead.
 addEventListener("pagehide", () => setSpeed(0));
 
-function powerButton(name: string): VNode | undefined {
-  if (victim.value && name !== victim.value) return undefined;
-  const isOff = Boolean(currentStage());
+/** Once an outage is over, another worker starts the demo again. */
+function mayPowerOff(node: string): boolean {
+  const stage = currentStage();
+  return !victim.value || (node !== victim.value && stage && !stage.speed);
+}
+
+function powerButton(name: string): VNode {
+  const isOff = name === victim.value && Boolean(currentStage());
   return (
     <PowerButton
       name={name}
       power={isOff ? "off" : "on"}
-      isWaiting={Boolean(victim.value) && !isOff}
-      isDisabled={Boolean(victim.value)}
+      isWaiting={name === victim.value && !isOff}
+      isDisabled={!mayPowerOff(name)}
       onPress={() => powerOff(name)}
     />
   );
@@ -137,10 +145,7 @@ function draw(): void {
 // The whole card is easier to hit than its button.
 place.addEventListener("click", ({ target }) => {
   const node = (target as Element).closest<HTMLElement>("[data-node]")?.dataset.node;
-  const stage = currentStage();
-  if (node && !victim.value) powerOff(node);
-  // The demo is over, but the lab's own page can do whatever this click was for.
-  else if (stage && !stage.speed) location.assign(labUrl);
+  if (node && mayPowerOff(node)) powerOff(node);
 });
 
 fetch(place.dataset.frame!)

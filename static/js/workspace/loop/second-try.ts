@@ -30,7 +30,7 @@ export interface Verdict {
   hint: Hint | null;
   light: string[];
   tries: Try[];
-  /** The moment that shows best why the try went as it did. */
+  /** The moment that shows best why the try went as it did. The replay stops there. */
   decisive_ms: number;
   recording: Recording;
 }
@@ -47,16 +47,16 @@ export class SecondTry {
     readonly verdict: Verdict,
   ) {
     let state = {};
-    this.#moments = verdict.recording.frames.map(([at, delta]) => ({ at, state: (state = apply(state, delta)) }));
-    this.lengthMs = this.#moments.at(-1)!.at - this.#moments[0].at;
+    const { frames } = verdict.recording;
+    const [[start]] = frames;
+    const shown = frames.filter(([at], index) => index < 2 || at <= start + verdict.decisive_ms);
+    this.#moments = shown.map(([at, delta]) => ({ at, state: (state = apply(state, delta)) }));
+    this.lengthMs = frames.at(-1)![0] - start;
     this.#play(prefersReducedMotion() ? Infinity : 0);
   }
 
-  /** Go to the result. */
-  finish(): void {
-    const decisive = this.#moments[0].at + this.verdict.decisive_ms;
-    this.stop();
-    this.past.show(this.#moments.find(({ at }) => at >= decisive) ?? this.#moments.at(-1)!);
+  #finish(): void {
+    this.past.show(this.#moments.at(-1)!);
     this.elapsedMs = this.lengthMs;
     this.isOver = true;
   }
@@ -67,7 +67,7 @@ export class SecondTry {
 
   #play(index: number): void {
     const moment = this.#moments[index];
-    if (!moment) return this.finish();
+    if (!moment) return this.#finish();
     this.past.show(moment);
     this.elapsedMs = moment.at - this.#moments[0].at;
     const next = index + (index ? Math.ceil(this.#moments.length / FRAMES_MAX) : 1);
