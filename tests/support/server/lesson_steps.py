@@ -14,10 +14,13 @@ app.run(host="0.0.0.0", port=8080)
 """
 
 
-def at_task(lesson: str, step: str) -> Learner:
+def at_task(lesson: str, step: str, edition: int | None = None) -> Learner:
     """Return a learner at a step's task, in a lab where the earlier steps were solved."""
     learner = Learner(lesson)
-    learner.begin()
+    if edition is None:
+        learner.begin()
+    else:
+        learner.begin_edition(edition)
     run = Run.objects.get()
     run.step, run.phase = step, "do"
     job_queue.request(run, job_queue.REBUILD)

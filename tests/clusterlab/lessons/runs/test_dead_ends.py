@@ -8,7 +8,7 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 from tests.support.server.learner import Learner
-from tests.support.server.lesson_steps import at_task
+from tests.support.server.lesson_steps import at_task, solve_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -66,6 +66,24 @@ def test_an_impossible_wait_says_so_and_undo_leads_to_its_end(
     learner.wait()
     learner.act("next")
     assert learner.state["phase"] != "run"
+
+
+@pytest.mark.parametrize("skips", [False, True])
+def test_a_run_from_before_the_beta_pod_can_reset_its_service_and_get_past_it(skips: bool) -> None:
+    learner = at_task(SERVICES, "write", edition=2)
+    learner.type("kubectl delete deployment page --wait=false")
+    learner.act("reset")
+
+    if skips:
+        solve_until(learner, "write/after")
+    else:
+        one_label = all_lessons()[SERVICES].files["page-right.yaml"]
+        learner.command("save-file", name="mine.yaml", text=one_label)
+        learner.type("kubectl apply -f mine.yaml")
+        learner.wait()
+        learner.act("next")
+
+    assert learner.state["at"] == "write/after"
 
 
 def test_a_command_during_a_wait_can_make_it_impossible() -> None:
