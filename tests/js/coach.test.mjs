@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { Coach } from "../../static/js/pages/lesson/coach/coach.ts";
+import { describe } from "../../static/js/pages/lesson/coach/difference.ts";
 
 const APPLIED = { line: "kubectl apply -f claim.yaml", hasFailed: false, stdout: "", stderr: "" };
 
@@ -52,4 +53,10 @@ test("the previous step's near miss isn't shown", async () => {
   assert.equal(await messageOf(coach), undefined);
   player.watch.id = "volumes/mount/do";
   assert.equal((await messageOf(coach)).symptom, "Keep going.");
+});
+
+test("a taint without its prefix isn't mistaken for an image without a registry", () => {
+  const advice = (typed, wanted) => describe([[{ typed, wanted, values: [typed, wanted] }]], "").symptom;
+  assert.match(advice("shop:1", "shop.local/shop:1"), /Docker Hub/);
+  assert.doesNotMatch(advice("out-of-service:NoExecute", "node.kubernetes.io/out-of-service:NoExecute"), /Docker Hub/);
 });

@@ -55,6 +55,8 @@ function noteOn({ values: [typed, wanted] = ["", ""], note }: Difference): strin
   if (note || !typed) return note;
   if (typed.toLowerCase() === wanted.toLowerCase())
     return t("Check the capital letters in `{typed}`. Names are case-sensitive.", { typed });
+  // A taint's prefix and effect look like an image's registry and tag.
+  if (/:(NoExecute|(Prefer)?NoSchedule)-?$/.test(wanted)) return undefined;
   const [image, full] = [typed, wanted].map((each) => each.replace(/^\w+=/, ""));
   const lacksRegistry =
     /^[\w-]+\.[\w.]+\/.+:/.test(full) && !/^[^/]+\.[^/]+\//.test(image) && full.includes(`/${image.split(":")[0]}:`);
