@@ -1,6 +1,7 @@
 // The `secret` figure: a Secret's value is a key that pods get copies of. A user's permissions are doors in a wall.
 
 import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
 import { classes } from "../../cluster/box.tsx";
 import { kindLabel } from "../../cluster/labels.tsx";
 import type { Tables } from "../../core/rows.ts";
@@ -11,14 +12,15 @@ import { Glyph } from "./kit/glyph.tsx";
 import { Card, Columns, Note, Row, Thing, Title } from "./kit/parts.tsx";
 import { Pod } from "./kit/pod.tsx";
 import { type FigureProps, optionOf, podsOf, useView } from "./kit/view.ts";
+import { type Copy, followVersions, type Versions } from "./secret-model.ts";
 import styles from "./secret.module.css";
 
 export const topics = ["secret"];
 
 const PODS_SHOWN = 4;
 const ANYONE = "anyone";
-/** Secrets in different namespaces are different keys. */
-const KEY_COLORS = ["var(--raft)", "var(--app-1)", "var(--app-2)"];
+/** Secrets in different namespaces are different keys, and so is each new value. */
+const KEY_COLORS = ["var(--raft)", "var(--app-1)", "var(--app-2)", "var(--app-3)"];
 
 type Holder = ReturnType<typeof holderOf>;
 
@@ -27,23 +29,27 @@ interface Space {
   /** The Secret's name. */
   name: string;
   color: string;
+  colorOf(copy: Copy): string;
   holders: Holder[];
 }
 
 export default function SecretFigure({ words: [name, ...words] }: FigureProps): VNode | null {
   const { store, explains } = useView();
+  const versions = useRef(new Map<string, Versions>()).current;
   // Before the table arrives, every Secret and permission would seem to be missing.
   if (!Object.keys(store.table("secret")).length) return null;
   const user = optionOf(words, "as") ?? "";
   const holders = words
     .filter((word) => word !== "later" && !word.includes("="))
     .map((word) => holderOf(store, word, name));
-  const spaces = [...new Set(holders.length ? holders.map(({ ns }) => ns) : ["default"])].map((ns, i) => ({
-    ns,
-    name,
-    color: KEY_COLORS[i % KEY_COLORS.length],
-    holders: holders.filter((each) => each.ns === ns),
-  }));
+  const spaces = [...new Set(holders.length ? holders.map(({ ns }) => ns) : ["default"])].map((ns, i, all): Space => {
+    const own = holders.filter((each) => each.ns === ns);
+    const pods = own.flatMap((each) => each.pods).filter(({ copies }) => copies.length);
+    const known = followVersions(pods.map(copyOf), versions.get(`${ns}/${name}`));
+    versions.set(`${ns}/${name}`, known);
+    const colorAt = (version: number) => KEY_COLORS[(i + version * all.length) % KEY_COLORS.length];
+    return { ns, name, color: colorAt(known.secret), colorOf: ({ id }) => colorAt(known.copies[id]), holders: own };
+  });
   if (user === ANYONE) return <Decoding spaces={spaces} />;
   return <Access spaces={spaces} user={user} isUndecided={words.includes("later") && !explains} />;
 }
@@ -59,6 +65,12 @@ function holderOf(store: Tables, word: string, secret: string) {
     }));
   return { id: `app ${word}`, ns, app, pods };
 }
+
+/** A container takes a new copy each time it starts. */
+const copyOf = ({ key, restarts, copies }: Holder["pods"][number]): Copy => ({
+  id: `${key} ${restarts}`,
+  isOld: copies.some((each) => each.is_old),
+});
 
 /** An old copy didn't come from what the Secret holds now, so it has no wire. */
 const copyWires = ({ ns, holders, color }: Space): Wire[] =>
@@ -168,7 +180,7 @@ function Decoding({ spaces }: { spaces: Space[] }): VNode {
 }
 
 function Namespace({
-  space: { ns, name, color, holders },
+  space: { ns, name, color, colorOf, holders },
   isAlone,
   wall,
 }: {
@@ -198,7 +210,7 @@ function Namespace({
             {pods.map((pod) => (
               <Pod key={pod.key} pod={pod} names={[]} form="open" badge={false}>
                 {pod.state === "bad" && <Note level="bad">{kindLabel("", pod.status)}</Note>}
-                {pod.copies.length > 0 && <Key color={color} isOld={pod.copies.some((each) => each.is_old)} />}
+                {pod.copies.length > 0 && <Key color={colorOf(copyOf(pod))} isOld={copyOf(pod).isOld} />}
               </Pod>
             ))}
           </Row>
@@ -210,7 +222,7 @@ function Namespace({
 }
 
 const Key = ({ color, value, isOld }: { color: string; value?: string; isOld?: boolean }): VNode => (
-  <span class={styles.key} style={{ "--key": color }} data-old={isOld || undefined}>
+  <span class={styles.key} style={{ "--key": color }}>
     <Glyph name="key" label={value || isOld ? undefined : t("Hidden value")} />
     {value && <code>{value}</code>}
     {isOld && t("Old value")}
