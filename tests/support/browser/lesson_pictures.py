@@ -163,6 +163,14 @@ def check_the_cable_follows_the_attachment(page: Page, show: Show) -> None:
     expect(page.locator("#place [data-phase=pend]")).to_be_in_viewport()
 
 
+@about("zones-and-disks", "phone", "en")
+def check_the_disk_stays_in_view_above_a_tool(page: Page, show: Show) -> None:
+    show("release/do")
+    page.get_by_role("button", name="Write the command").click()
+    expect(page.locator("[data-tool]").first).to_be_attached()
+    expect(page.locator("#place [data-kind=PersistentVolumeClaim]")).to_be_in_viewport(ratio=0.9)
+
+
 @about("pod-security", "laptop", "en")
 def check_each_setting_closes_a_gap_in_the_wall(page: Page, show: Show) -> None:
     for position, count in {"lock-down/do": 0, "lock-down/after": 3, "user/after": 4}.items():

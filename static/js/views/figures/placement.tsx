@@ -38,7 +38,14 @@ export default function PlacementFigure({ words }: FigureProps): VNode {
           <Note>{t("New pods")}</Note>
         </div>
         {workers.map((name) => (
-          <div key={name} class={styles.worker} data-gated={table[name]?.taints.length > 0 || undefined}>
+          <div
+            key={name}
+            class={styles.worker}
+            data-gated={table[name]?.taints.length > 0 || undefined}
+            data-anchor={
+              table[name]?.taints.length ? [name, ...table[name].taints, ...table[name].labels].join(" ") : undefined
+            }
+          >
             <Row class={styles.signs}>
               {table[name]?.taints.map((taint) => (
                 <Chip key={taint} names={["taint"]} class={styles.sign}>

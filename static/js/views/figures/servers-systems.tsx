@@ -50,6 +50,7 @@ export function Systems({ server, containers }: Props): VNode {
   const [vms, running] = [all.filter(({ state }) => state !== "off"), containers.filter(({ takes }) => takes)];
   const booting = vms.map(({ key }) => store.table("machine")[key]).findLast(({ power }) => power === "booting");
   const room = Math.max(1, memory - system - sum(vms.map((vm) => vm.memory)));
+  const stopped = all.length + containers.length - vms.length - running.length;
   return (
     <>
       <div class={styles.tally}>
@@ -61,7 +62,7 @@ export function Systems({ server, containers }: Props): VNode {
         </Note>
       </div>
       <div class={styles.floors}>
-        <div class={styles.memory}>
+        <div class={styles.memory} data-anchor={stopped ? undefined : `running ${vms.length + running.length}`}>
           {vms.map((vm) => (
             <Tower key={vm.key} vm={vm} share={vm.memory / (memory - system)} />
           ))}
@@ -88,7 +89,7 @@ export function Systems({ server, containers }: Props): VNode {
           <Glyph name="gear" /> <b>{running.length > 1 && !vms.length ? t("one shared OS") : t("the server’s OS")}</b>
         </Thing>
       </div>
-      <Row class={styles.stopped}>
+      <Row class={styles.stopped} data-anchor={stopped ? `stopped ${stopped}` : undefined}>
         {all.map(
           (vm) =>
             vm.state === "off" && (
@@ -165,7 +166,12 @@ const Kernel = ({
   isDown: boolean;
   version?: string | false;
 }): VNode => (
-  <Thing names={names} class={classes(styles.system, styles.kernel)} level={isDown && "bad"}>
+  <Thing
+    names={names}
+    class={classes(styles.system, styles.kernel)}
+    level={isDown && "bad"}
+    data-anchor={version ? "kernel" : undefined}
+  >
     {isDown ? <Glyph name="broken" label={t("down")} /> : <Glyph name="gear" />} <b>{name}</b>{" "}
     {version && !isDown && <code>{version}</code>}
   </Thing>

@@ -156,7 +156,7 @@ function DiskPlace({
   const name = nameOf(claim);
   const limit = t("can’t leave zone {zone}", { zone });
   return (
-    <div class={styles.place} data-neighbor={neighbor}>
+    <div class={styles.place} data-neighbor={neighbor} data-anchor={`disk ${zone} ${attachment?.node ?? ""}`}>
       <div class={styles.status}>
         {attachment ? !hidesCause && <Status attachment={attachment} /> : <Note>{t("not attached")}</Note>}
       </div>

@@ -146,6 +146,9 @@ export class LessonPicture {
     // Nothing else in a challenge can be fixed while its control plane is down.
     const blocked = this.player.challenge && viewport.element.querySelector("[data-part=plane][data-blocked]");
     if (blocked) return [blocked];
+    // Above a tool, there's only room for what the commands change. A figure marks that as its anchor.
+    const anchor = this.player.dock.shown && !light.length && viewport.subject();
+    if (anchor && !anchor.querySelector("[data-node]")) return [];
     // Questions, tasks and waits can't highlight a worker, but they may name one.
     const names =
       light.length || run.phase.light

@@ -45,7 +45,9 @@ export class Scrolling {
       top: Math.min(...boxes.map((box) => box.top)),
       bottom: Math.max(...boxes.map((box) => box.bottom)),
     };
+    const anchor = boxes.length ? null : viewport.subject();
     const layout = [
+      anchor?.getAttribute("data-anchor"),
       moment,
       width,
       height,
@@ -53,7 +55,7 @@ export class Scrolling {
       boxes.length,
     ].join(" ");
     if (layout !== this.#layout && boxes.length) element.scrollBy(0, distanceTo(subject, room));
-    else if (layout !== this.#layout) viewport.reveal(viewport.subject());
+    else if (layout !== this.#layout) viewport.reveal(anchor);
     this.#layout = layout;
     this.measured = { moment, height: boxes.length ? subject.bottom - subject.top : 0 };
     this.#drawCue();
