@@ -9,6 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 from clusterlab.content.lessons.registry import all_lessons
 from tests.support.browser.evidence import TabLog, save_evidence, tab_logs
 from tests.support.browser.gallery import UNPAINTED, open_gallery_page, show
+from tests.support.server.running import ROOT
 from tools.gallery.hard_cases import CASES
 from tools.gallery.server import serve_gallery
 
@@ -113,6 +114,30 @@ def test_the_scale_buttons_stay_in_place_while_pods_pile_up(open_gallery: OpenGa
         boxes.append(page.get_by_role("button", name="Scale web up").bounding_box())
 
     assert boxes == [boxes[0]] * 3
+
+
+def test_a_virtual_machines_label_stays_beside_its_app(open_gallery: OpenGallery) -> None:
+    page = open_gallery("laptop", "en")
+    page.evaluate("size => gallery.showCase('servers', size)", STAGES["laptop"])
+
+    label, cube = (
+        page.locator(f"[data-marks~=virtual] > {part}").bounding_box() for part in ("b", "svg")
+    )
+
+    assert label and cube and label["x"] + label["width"] <= cube["x"] + 1
+
+
+def test_a_narrow_replay_bar_has_room_for_its_command(open_gallery: OpenGallery) -> None:
+    page = open_gallery("laptop", "en")
+    page.add_style_tag(path=ROOT / "static/js/workspace/replay/replay-bar.module.css")
+    bar = """<section id="replay" class="bar" data-slim style="width: 420px">
+      <p><b>Test 1 of 3, on a copy of your lab</b> <code>$ kubectl delete replicaset -l app=web</code></p>
+      <button>Play</button><input type="range"><time>28 s</time><button>Back to my lab</button>
+    </section>"""
+    page.evaluate("html => document.body.insertAdjacentHTML('afterbegin', html)", bar)
+
+    overflows = "all => all.map(each => each.scrollWidth > each.clientWidth)"
+    assert page.locator("#replay :is(p, code)").evaluate_all(overflows) == [False, False]
 
 
 def test_the_stage_plays_ballots_and_flights_or_shows_them_as_stills(

@@ -451,3 +451,12 @@ test("requests that find no ingress controller never travel to a Service, in any
     assert.ok(entry.flat().every(([x]) => x <= ends.ingress.right), shape);
   }
 });
+
+test("a taint keeps its key's prefix, so that a key without one looks different", () => {
+  const store = lab(SHOP);
+  store.tables.node["worker-1"].taints = ["node.kubernetes.io/out-of-service:NoExecute", "out-of-service:NoExecute"];
+
+  const tags = sceneOf(store).rows[0].tags.filter(({ term }) => term === "taint");
+
+  assert.deepEqual(wordsOf(tags), ["Taint: node.kubernetes.io/out-of-service", "Taint: out-of-service"]);
+});

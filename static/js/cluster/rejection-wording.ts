@@ -54,8 +54,10 @@ export function describeRejection({ key, params }: { key: string; params: object
   return wordings[key] ?? [p.message, p.message];
 }
 
+export const withoutEffect = (taint: string): string => taint.replace(/:\w+$/, "");
+
 /** Return a taint without its key's prefix and its effect. */
-export const shortTaint = (taint: string): string => taint.replace(/^[^=:]*\//, "").replace(/:\w+$/, "");
+const shortTaint = (taint: string): string => withoutEffect(taint).replace(/^[^=:]*\//, "");
 
 function shortage({ resource, needed, has, most }: Shortage): [string, string] {
   const isBytes = /^(memory|ephemeral-storage|hugepages-.*)$/.test(resource);

@@ -55,7 +55,9 @@ function hideLongLabels(stage: HTMLElement): void {
   const labels = [...stage.querySelectorAll<HTMLElement>("[data-optional], [data-phase] > [hidden]")];
   for (const label of labels) label.hidden = false;
   for (const label of labels.filter(
-    (each) => each.matches("[data-optional]") && each.offsetWidth > each.parentElement!.offsetWidth,
+    (each) =>
+      each.matches("[data-optional]") &&
+      (each.offsetWidth > each.parentElement!.offsetWidth || each.scrollWidth > each.offsetWidth + 1),
   ))
     label.hidden = true;
 }

@@ -2,7 +2,7 @@
 
 import { linkWords } from "../../../cluster/wording.ts";
 import type { PodRow, Rows, Tables } from "../../../core/rows.ts";
-import { shortTaint, describeRejection } from "../../../cluster/rejection-wording.ts";
+import { describeRejection, withoutEffect } from "../../../cluster/rejection-wording.ts";
 import { between, many, span, stopwatch, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { podKey } from "./pods.ts";
@@ -103,7 +103,7 @@ function taintTags(store: Tables, name: string): Tag[] {
     level: "warn",
     term: "taint",
     names: ["taint"],
-    text: t("Taint: {key}", { key: shortTaint(taint) }),
+    text: t("Taint: {key}", { key: withoutEffect(taint) }),
   }));
 }
 
