@@ -200,3 +200,21 @@ test("a failed control shows each error once, without the warnings", async () =>
 
   assert.equal(errorsIn("Warning: ignoring pods\nwill retry\nwill retry\nerror: timeout\n"), "will retry\nerror: timeout");
 });
+
+for (const when of ["before", "after"]) {
+  test(`the builder skips a command that a button ran ${when} its pieces arrived`, async (context) => {
+    const { settle, use, player: { run, dock: { build } } } = await openLesson(context);
+    const pieces = ["web", "pay", "cart"].map((name) => ({ kind: "command", pieces: ["kubectl", name, "run"] }));
+    const deliver = () => Object.defineProperty(build, "parts", { value: pieces });
+    if (when === "after") {
+      deliver();
+      build.pick(["kubectl"]);
+    }
+
+    use("button", "web");
+    await settle();
+    deliver();
+
+    assert.deepEqual([run.state.phase, build.index], ["do", 1]);
+  });
+}

@@ -14,6 +14,12 @@ setup:
 shows: server("server-a").serving_vms == 2
 healthy: [catalog]
 checks:
+  # Only the first failure is explained, and losing pay matters more than a missing copy.
+  isolated:
+    expect: server("server-a").vm_images.exists(i, i.contains("pay"))
+    within: 40s
+    near:
+      shared: containers("").exists(c, c.running && c.image.contains("pay"))
   capacity:
     points: 1
     expect: >-
@@ -26,11 +32,6 @@ checks:
       count: >-
         (server("server-a").vm_images + containers("").filter(c, c.serves).map(c, c.image))
         .filter(i, i.contains("catalog")).size()
-  isolated:
-    expect: server("server-a").vm_images.exists(i, i.contains("pay"))
-    within: 40s
-    near:
-      shared: containers("").exists(c, c.running && c.image.contains("pay"))
   unharmed:
     expect: server("server-a").oom_kills == 0
     within: 1s

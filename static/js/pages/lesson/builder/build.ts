@@ -5,12 +5,14 @@ import { quote } from "../../../state/commands.js";
 import { t } from "../../../words.js";
 import { report } from "../../../workspace/tools.tsx";
 import type { Player } from "../player.ts";
-import { type FilePieces, type Picks, type Pieces, fileText, isFilled } from "./pieces.ts";
+import { type FilePieces, type Picks, type Pieces, canBuild, fileText, isFilled } from "./pieces.ts";
 
 export class Build {
   @tracked accessor #progress = { task: "", index: 0, picks: {} as Record<number, Picks> };
   /** The text that was last put into each file. Replacing that loses nothing. */
   readonly #built = new Map<string, string>();
+  /** What the controls ran on this screen. A challenge's pieces may only arrive afterward. */
+  #controlLines: string[] = [];
   @tracked accessor #isSending = false;
 
   constructor(private readonly player: Player) {}
@@ -59,6 +61,7 @@ export class Build {
 
   /** Start over when the lesson has moved to another task. */
   follow(): void {
+    this.#controlLines = [];
     this.#progress = this.#current();
   }
 
@@ -76,6 +79,17 @@ export class Build {
     const movesOn = this.hasNext && line === this.picks.join(" ");
     if (movesOn) this.turnTo(this.index + 1);
     return movesOn;
+  }
+
+  /** Move past the parts that a control has done. */
+  noteControl(line: string): void {
+    this.#controlLines.push(line);
+    this.turnTo(this.#firstOpenPart(this.index));
+  }
+
+  #firstOpenPart(from: number): number {
+    const isDone = from < this.parts.length - 1 && this.#controlLines.some((line) => canBuild(this.parts[from], line));
+    return isDone ? this.#firstOpenPart(from + 1) : from;
   }
 
   async send(): Promise<void> {
@@ -111,6 +125,6 @@ export class Build {
 
   #current() {
     const task = JSON.stringify([this.player.run.state.at, this.parts]);
-    return task === this.#progress.task ? this.#progress : { task, index: 0, picks: {} };
+    return task === this.#progress.task ? this.#progress : { task, index: this.#firstOpenPart(0), picks: {} };
   }
 }

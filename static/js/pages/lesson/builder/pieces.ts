@@ -24,6 +24,12 @@ export function nextBlank({ lines }: FilePieces, picks: Picks, after = -1): numb
   return empty.find((index) => index > after) ?? empty[0] ?? -1;
 }
 
+/** Return whether a command can be built from a part's pieces. */
+export function canBuild(part: Pieces, line: string): boolean {
+  const words = part.kind === "command" ? part.pieces.join(" ").split(" ") : [];
+  return line.split(" ").every((word) => words.includes(word));
+}
+
 export const isFilled = ({ lines }: FilePieces, picks: Picks): boolean =>
   lines.every(({ choices, initial }, index) => !choices.length || picks[index] || initial);
 

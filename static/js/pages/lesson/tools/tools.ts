@@ -132,6 +132,7 @@ export class LessonTools extends Tools {
     this.hasLongOutput = output.stdout.split("\n").length > SHORT_OUTPUT_LINES;
     this.gate.noteOutcome(session, hasFailed, output.stdout);
     const hasNext = !hasFailed && build.noteSuccess(line);
+    if (isControl && !hasFailed) build.noteControl(line);
     // A change that was tapped together leads to the next part, or shows its result at full size.
     if (player.isPhone && !hasFailed && !isTyped && !player.isLooking && CHANGES.test(line) && build.parts.length)
       this.show(hasNext ? "builder" : "");
