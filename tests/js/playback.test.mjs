@@ -124,3 +124,36 @@ test("a pass ends on the working shop, and not on the failures from earlier trie
   assert.deepEqual(shown(true, "shutdown pay grace"), ["workers", "traffic plain"]);
   assert.deepEqual(shown(true, "probes pay | browser http://shop.local/ compact"), ["browser http://shop.local/"]);
 });
+
+/** Load a page whose challenge has already been tested. */
+function reload(context, passed, { hasCurrentTest = true, recording = RECORDING } = {}) {
+  fakeBrowser(context);
+  Object.assign(globalThis, { matchMedia: () => ({ matches: false }), fetch: async () => ({ json: async () => recording }) });
+  const challenge = { checks: [{ id: "a", passed: true }, { id: "b", passed }], passed, final_scene: "a" };
+  return new Playback({ challenge, hasCurrentTest, run: { state: {} }, waitForJob: async () => {} });
+}
+
+for (const [name, passed, options, shown] of [
+  ["the end of a pass", true, {}, ["", 149]],
+  ["the end of the check that failed", false, {}, ["b", 149]],
+  ["the lab if it has changed since the test", false, { hasCurrentTest: false }, ["", undefined]],
+  ["the lab if the recording has expired", false, { recording: null }, ["", undefined]],
+]) {
+  test(`a reload shows ${name}`, async (context) => {
+    const playback = reload(context, passed, options);
+
+    await playback.restore();
+
+    assert.deepEqual([playback.check, playback.replay?.index], shown);
+  });
+}
+
+test("a command right after a reload keeps the lab in the picture", async (context) => {
+  const playback = reload(context, false);
+
+  const restored = playback.restore();
+  playback.close();
+  await restored;
+
+  assert.equal(playback.replay, null);
+});

@@ -1,5 +1,6 @@
 """A learner's attempt at a lesson's challenge, which is stored in `Run.challenge`."""
 
+from collections.abc import Container
 from contextlib import suppress
 from operator import attrgetter
 
@@ -139,6 +140,15 @@ def request_test(run: Run) -> None:
     earlier = Pin.objects.filter(lab=run.link.lab_id, name__startswith=TEST_PIN_PREFIX)
     earlier.exclude(name=get_attempt(run).tested[1]).delete()
     job_queue.request(run, job_queue.TEST, run_labs.pin_now(run, TEST_PIN_PREFIX))
+
+
+def is_test_outdated(run: Run, failed: Container[str]) -> bool:
+    """Return whether the lab has changed since its latest test. `failed` has the IDs of commands that changed nothing."""
+    attempt = get_attempt(run)
+    if run.phase != "challenge" or run.link is None or attempt.grade is None:
+        return False
+    lab, pin = attempt.tested
+    return lab != run.link.lab_id or run_labs.has_changes(run, pin, failed)
 
 
 def record_score(run: Run, lesson: Lesson, task: Task, score: Score | None) -> None:

@@ -87,6 +87,11 @@ def can_undo(run: Run, pin: str, failed: Container[str]) -> bool:
     """Return whether `undo` would find a change."""
     if run.link is None or run.pins.get(pin) != run.link.lab_id:
         return False
+    return has_changes(run, pin, failed)
+
+
+def has_changes(run: Run, pin: str, failed: Container[str]) -> bool:
+    """Return whether a command has changed the lab since a pin. Failed commands and saved files don't count."""
     commands = _journal_since(run, pin).values_list("command_id", "command__do")
     return any(id not in failed and verb not in forks.NOT_CHANGES for id, verb in commands)
 

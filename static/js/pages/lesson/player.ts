@@ -141,6 +141,11 @@ export class Player {
     return this.challenge?.passed === false && !this.isPreparing && !this.playback.isTesting;
   }
 
+  /** Whether the challenge has been tested, and its lab hasn't changed since. */
+  get hasCurrentTest(): boolean {
+    return Boolean(this.challenge?.checks.some(({ passed }) => passed !== null)) && !this.run.state.is_test_outdated;
+  }
+
   get showsClock(): boolean {
     return this.#wantsClock ?? (!this.isPhone && isAboutTime(this.run));
   }
@@ -307,7 +312,7 @@ export class Player {
     if (/^kubectl (get|top) /.test(line)) dock.loadTerminal().then((terminal) => terminal?.screen?.showLatest());
     if (this.isDoing && run.phase.draft) dock.prompt.offerAgain(line, hasFailed);
     if (!hasFailed) this.act("ran", { text: line, is_typed: isTyped });
-    else if (!run.state.can_undo) this.act("poll");
+    else this.noteChange();
     const isSolved =
       this.isLooking &&
       completes(result, { model: dock.prompt.model, offered: commandsOf(run), prints: run.phase.prints });
@@ -317,6 +322,11 @@ export class Player {
     // Skip has to get past a lab in which the author's command prints something else.
     if (this.isGivingUp && line === dock.prompt.model) this.act("skip");
     else if (dock.prompt.offered) dock.prompt.prefill(dock.prompt.offered);
+  }
+
+  /** Ask the server whether a command left something to undo, or outdated a test. */
+  noteChange(): void {
+    if (!this.run.state.can_undo || this.hasCurrentTest) this.act("poll");
   }
 
   /** Leave a solved task, once the learner has read its output. */
@@ -339,6 +349,7 @@ export class Player {
       this.#dueMoment = null;
     }
     if (store.loaded && this.#loadedLab !== this.lab) {
+      if (!this.#loadedLab) this.playback.restore();
       this.#loadedLab = this.lab;
       this.dock.terminal?.refresh();
     }
@@ -400,8 +411,8 @@ export class Player {
       if (!same(watch, this.watch)) this.watch = watch;
       this.#continueIfReached();
     };
-    // The server knows whether there's something to undo. The terminal asks when its command has ended.
-    const changed = () => this.run.state.can_undo || this.dock.isRunning || this.act("poll");
+    // The terminal reports its command when that has ended.
+    const changed = () => this.dock.isRunning || this.noteChange();
     const previous = this.lab;
     this.lab = new Lab(state.lab.ws, {
       inputs: this.inputs,

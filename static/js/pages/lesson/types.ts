@@ -190,6 +190,8 @@ export interface RunState {
   retry: boolean;
   /** Whether Undo would do anything, apart from the commands that the latest action listed as `failed`. */
   can_undo: boolean;
+  /** Whether a challenge's lab has changed since its latest test. */
+  is_test_outdated: boolean;
   dead_end: boolean;
   /** Why an incident's fix didn't hold on a copy of the lab. */
   setback?: Text | null;

@@ -317,3 +317,27 @@ def test_a_best_that_no_migration_reached_is_still_found():
     attempt = challenge.Attempt(bests={task.definition.tradeoff.best: 300})
 
     assert challenge.own_best(attempt, lesson, task, 500) == 300
+
+
+def test_a_test_explains_the_lost_vm_first_and_is_outdated_by_an_undo_or_a_change():
+    name = "container-or-virtual-machine"
+    learner = Learner(name)
+    learner.begin(challenge="1")
+    variables = challenge.get_task(Run.objects.get(), all_lessons()[name]).variables
+    learner.type(f"remove-vm {variables['keep']}")
+    learner.serve(seconds=1)
+    learner.act("test")
+    assert failed_checks(learner) == ["isolated", "capacity"]
+    assert not learner.state["is_test_outdated"]
+
+    learner.act("undo")
+    assert learner.state["is_test_outdated"]
+
+    learner.act("test")
+    learner.type("docker ps")
+    learner.look()
+    assert not learner.state["is_test_outdated"]
+
+    learner.type(f"remove-vm {variables['spare']}")
+    learner.look()
+    assert learner.state["is_test_outdated"]

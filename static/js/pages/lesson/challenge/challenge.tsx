@@ -72,7 +72,7 @@ export function ChallengeText({ player }: { player: Player }): VNode {
       </Win>
     );
   }
-  const isTested = !isTesting && challenge.checks.some((check) => check.passed !== null);
+  const isTested = !isTesting && (player.hasCurrentTest || player.playback.replay);
   const tradeoff = challenge.is_improving && challenge.tradeoff;
   return (
     <div class={styles.challenge}>

@@ -67,11 +67,13 @@ function CheckRow({
   const isPlaying = isShown && playback.isTesting && passed === null;
   const canWatch = !playback.isTesting && (passed === false || (challenge!.passed && challenge!.staged.includes(id)));
   const isFailure = passed === false && isExpanded;
+  // A mark has to agree with the picture. The explanation stays, because the learner is working from it.
+  const isOutdated = run.state.is_test_outdated && !challenge!.passed && !playback.isTesting && !playback.replay;
   const row = useRef<HTMLLIElement>(null);
   useLayoutEffect(() => void ((isPlaying || isFailure) && reveal(row.current)), [isPlaying, isFailure]);
   return (
     <li data-check={id} data-passed={passed} aria-current={isPlaying || undefined} ref={row}>
-      {passed === null ? <i class={styles.untested} /> : mark(passed ? "correct" : "wrong")}
+      {passed === null || isOutdated ? <i class={styles.untested} /> : mark(passed ? "correct" : "wrong")}
       <span>
         {written(expected)}{" "}
         {canWatch && (
@@ -81,8 +83,10 @@ function CheckRow({
         )}
       </span>
       {isFailure && found && (
-        <p role="alert">
+        <p role="alert" data-outdated={isOutdated || undefined}>
+          {isOutdated && <b>{t("Before your changes:")} </b>}
           {challenge!.is_unchanged &&
+            !run.state.is_test_outdated &&
             `${challenge!.is_retest ? t("Nothing has changed since your last test.") : t("Nothing changed before this test.")} `}
           {written(found)}
         </p>

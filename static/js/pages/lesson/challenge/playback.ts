@@ -71,6 +71,16 @@ export class Playback {
     else this.close();
   }
 
+  /** Return to the end of the latest test after a page load, if the server still has its recording. */
+  async restore(): Promise<void> {
+    const { player } = this;
+    if (!player.challenge || this.isTesting || this.check || (player.isPhone && player.dock.shown)) return;
+    const turn = this.#turn;
+    await player.waitForJob();
+    if (turn !== this.#turn || !player.hasCurrentTest) return;
+    await this.#showVerdict(player.challenge);
+  }
+
   /** End on the state that was judged, which the learner's own lab may not have reached yet. */
   async #showVerdict({ checks, final_scene: finalScene }: Challenge): Promise<void> {
     const [turn, failure] = [this.#turn, checks.find(({ passed }) => passed === false)?.id];
@@ -136,7 +146,7 @@ export class Playback {
 
   /** Return to the learner's lab. */
   close(): void {
-    if (this.check || this.isTesting) this.stay();
+    this.stay();
     this.#stopWaitingForPage();
     this.replay?.close();
     this.replay = null;

@@ -40,14 +40,14 @@ export class LabGate {
   }
 
   noteBlocked(session: string, writingSince = -Infinity): void {
-    const { lab, run, isLooking, isExperimenting, dock } = this.player;
+    const { lab, isLooking, isExperimenting, dock } = this.player;
     // A write that arrived just after the goal had paused the lab is the first experiment.
     if (isExperimenting && !lab.store.isPlaying && !lab.store.pace?.held && writingSince >= lab.store.liveNow())
       dock.host.play();
     if (this.#blocked.has(session)) return;
     this.#blocked.add(session);
     // Undo is a way out of a blocked command.
-    if (!run.state.can_undo) this.player.act("poll");
+    this.player.noteChange();
     // A task that only reads has a paused lab, in which a write would wait forever.
     if (isLooking && lab.store.pace?.paused)
       lab.order({ pace: { until: Math.round(lab.store.liveNow()) + WRITE_MS } }).catch(report);
