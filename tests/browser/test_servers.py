@@ -92,7 +92,7 @@ def test_a_container_started_in_the_terminal_appears_in_the_diagram(visit: Visit
     visitor = visit("ko", panels="machines terminal")
     page = visitor.page
     page.goto(visitor.site.url)
-    page.locator("a.choose").click()
+    page.get_by_role("link", name="시작 환경 고르기").click()
     page.locator("[name=scenario][value=servers]").click()
     web = page.locator('#scene [data-kind=Container][data-key="server-a/web"]')
     expect(web).to_be_visible()
