@@ -26,7 +26,7 @@ def wait_for_tiles(page: Page) -> Page:
 def check_the_gallery_opens_a_cluster_of_the_chosen_size(visitor: Visitor) -> None:
     page = visitor.page
     page.goto(visitor.site.url)
-    page.locator("a.choose").click()
+    page.locator("a.choose[href='/gallery']").click()
 
     page.locator("#workers").select_option("100")
     page.locator("[name=scenario][value=large]").click()
