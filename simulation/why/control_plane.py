@@ -1,4 +1,4 @@
-"""The story of a fault in the control plane: an election, or what becomes of the quorum."""
+"""The story of a fault in the control plane: an election, or its effect on the quorum."""
 
 from collections.abc import Iterator
 from functools import partial
