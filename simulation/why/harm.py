@@ -1,6 +1,7 @@
 """The sentences about failed requests, and the last step of a story, which names the weakness."""
 
 from simulation.kernel.reasons import Reason
+from simulation.kernel.units import SECOND
 from simulation.kube.network.traffic.failures import FELT
 from simulation.projection.deltas import Tables
 from simulation.projection.outages import PARTS
@@ -59,10 +60,12 @@ def _tell_ending(scene: Scene) -> Line | None:
         return Line(
             [say("unharmed", time=time), say("spread") if was_tested else None], light, command
         )
+    key = "brief-cost" if 2 * outage.failing_for < time else "cost"
+    cost = say(key, time=time, count=count, seconds=max(1, outage.failing_for // SECOND))
     if not outage.is_preventable:
-        return Line([say("cost", time=time, count=count), say("not-the-app")], ["ingress"], command)
+        return Line([cost, say("not-the-app")], ["ingress"], command)
     overlap = say("overlap") if len(outage.actions) > 1 else None
-    return Line([say("cost", time=time, count=count), overlap, _weakness(survey)], light, command)
+    return Line([cost, overlap, _weakness(survey)], light, command)
 
 
 def _weakness(survey: Survey) -> Reason | None:

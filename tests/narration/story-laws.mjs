@@ -53,7 +53,7 @@ export const STORY_LAWS = {
   "each step of Why? is true at its moment": {
     *check(step) {
       for (const { key, params } of step.sentences) {
-        const holds = SENTENCES[key.replace(/^why-/, "")];
+        const holds = SENTENCES[key.replace(/^why-(brief-)?/, "")];
         if (holds) yield [key, holds(step.truth, params, step)];
       }
       yield ["color", (step.level === "bad") === isFailing(step.truth.routes)];

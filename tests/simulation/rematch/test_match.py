@@ -143,7 +143,7 @@ def test_a_second_pod_that_only_fit_beside_the_first_gets_advice_without_yaml():
     result = describe_verdict(match_of(POWER_OFF), verdict_on(f"{full}; {TWO_PODS}"), str)
 
     assert "didn’t recover" in result["detail"]
-    assert result["hint"]["advice"] == "Make room on another worker, and add a pay pod."
+    assert result["hint"]["advice"] == "Power on or free up another worker, and add a pay pod."
 
 
 @pytest.mark.parametrize("seconds", [0, 3, 7, 40])

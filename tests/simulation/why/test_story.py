@@ -23,6 +23,7 @@ def headlines(steps):
     [
         ("outage", "power-off worker-3; wait 420", f"machine-off {WAITS} replaced cost"),
         ("outage", "power-off worker-3; wait 10", "machine-off listed-ready still-failing"),
+        ("outage", "power-off worker-1; wait 420", f"machine-off {WAITS} replaced brief-cost"),
         ("outage", "power-off worker-2; wait 420", f"machine-off {WAITS} replaced unharmed"),
         (
             "outage",

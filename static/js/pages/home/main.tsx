@@ -145,7 +145,7 @@ function draw(): void {
 // The whole card is easier to hit than its button.
 place.addEventListener("click", ({ target }) => {
   const node = (target as Element).closest<HTMLElement>("[data-node]")?.dataset.node;
-  if (node && mayPowerOff(node)) powerOff(node);
+  if (node && !victim.value) powerOff(node);
 });
 
 fetch(place.dataset.frame!)
