@@ -80,7 +80,8 @@ def _obstacles_of(route: Route) -> tuple[Obstacle, ...]:
 
 
 def _obstacle_row(world: World, route: str, obstacle: Obstacle) -> Row:
-    pods = (pod for key in obstacle.pods if (pod := world.store.get(Pod, key)))
+    overloaded = obstacle.pods if obstacle.cause == OVERLOADED else ()
+    pods = (pod for key in overloaded if (pod := world.store.get(Pod, key)))
     apps = sorted({owner_of(world, pod) for pod in pods} - {""})
     return {**to_builtins(obstacle), "route": route, "pods": list(obstacle.pods), "apps": apps}
 

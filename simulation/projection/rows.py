@@ -29,10 +29,10 @@ from simulation.kube.store.indexes import PODS_BY_NODE, REPLICA_SETS_BY_OWNER, S
 from simulation.kube.store.view import View
 from simulation.kube.world import World
 from simulation.lab.countdowns import is_monitoring_nodes, next_eviction_at, not_ready_at
-from simulation.machines.machine import BOOTING, Machine, processes_of, resource_usage
+from simulation.machines.machine import BOOTING, Machine, Process, processes_of, resource_usage
 from simulation.projection.deltas import Row, Rows
 from simulation.projection.latest_change import latest_change
-from simulation.projection.pod_state import is_running, state_of
+from simulation.projection.pod_state import state_of
 
 
 def machine_row(world: World, machine: Machine, is_whole: bool = True) -> Row:
@@ -147,6 +147,7 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
     """Return a pod's row, with both its reported state and its actual state."""
     meta = pod.metadata
     reality = _reality_of(world, pod)
+    processes = _processes_in(world, pod)
     parted = pod_discrepancy(world, pod)
     workload = owner_of(world, pod)
     status = pod_status(pod)
@@ -179,11 +180,11 @@ def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) ->
         "used_cpu": world.traffic.state.load.get(key, 0),
         "cpu_now": current_cpu_usage(world, pod),
         "ip": pod.status.pod_ip,
-        "ports": _listening_ports(world, pod),
+        "ports": sorted({port for each in processes for port in each.ports or ()}),
         "image": pod.spec.containers[0].image if pod.spec.containers else "",
         "labels": {name: value for name, value in meta.labels.items() if name != HASH_LABEL},
         "containers": _containers_of(pod) if len(pod.spec.containers) > 1 else [],
-        "runs": is_running(world, pod),
+        "runs": bool(processes) and world.is_up(pod.spec.node_name),
         "state": state_of(world, pod, status),
         "reality": reality,
         "ghost": parted == GHOST,
@@ -201,10 +202,9 @@ def _reality_of(world: World, pod: Pod) -> str:
     return reality
 
 
-def _listening_ports(world: World, pod: Pod) -> list[int]:
+def _processes_in(world: World, pod: Pod) -> list[Process]:
     machine = world.machines.get(pod.spec.node_name)
-    processes = processes_of(machine, pod.metadata.uid) if machine else ()
-    return sorted({port for each in processes for port in each.ports or ()})
+    return processes_of(machine, pod.metadata.uid) if machine else []
 
 
 GHOST = "ghost"

@@ -278,10 +278,12 @@ class RaftGroup:
 
     def is_in_quorum(self, name: str) -> bool:
         """Return whether a member can talk to a majority of the voters."""
-        membership, running = self.membership(), self.state.running
+        reached = {each for each, instance in self.state.instances.items() if instance.running}
+        if not self._wires.are_sound():
+            reached = {each for each in reached if self._wires.both_ways(name, each)}
+        membership, is_running = self.membership(), self.state.running(name)
         for voters in filter(None, (membership.voters, membership.outgoing)):
-            reached = [e for e in voters if running(e) and self._wires.both_ways(name, e)]
-            if len(reached) < quorum_size(len(voters)) or not running(name):
+            if not is_running or len(reached.intersection(voters)) < quorum_size(len(voters)):
                 return False
         return True
 

@@ -40,7 +40,7 @@ export interface ObstacleRow {
   rate: number;
   service: string;
   pods: string[];
-  /** The workloads of these pods. */
+  /** The workloads of these pods, if they're overloaded. */
   apps?: string[];
 }
 
