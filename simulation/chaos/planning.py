@@ -17,7 +17,7 @@ from simulation.chaos.light_traffic import (
     lower_to_fit,
 )
 from simulation.chaos.placement_rules import spreads_across_zones
-from simulation.chaos.report import DRAIN, TRAFFIC, ZONE, App, Plan, Rules, reason
+from simulation.chaos.report import TRAFFIC, App, Plan, Rules, reason
 from simulation.chaos.traits import add_traits
 from simulation.chaos.trial import open_copy
 from simulation.chaos.warnings import list_warnings
@@ -78,7 +78,7 @@ def plan_test(snapshot: Snapshot, rules: Rules, budgets: int = 1) -> tuple[Snaps
     steady = _find_full_routes(open_copy(start, budgets), guessed) if may_surge else []
     failures = list_failures(world, plan, rules, steady) if working else []
     failures = [replace(each, commands=(*rules.during, *each.commands)) for each in failures]
-    notes += _list_notes(world, working, rules) if found else [reason("no-apps")]
+    notes += _list_notes(world, working) if found else [reason("no-apps")]
     return start, replace(plan, failures=failures, notes=_distinct(notes), kinds=tuple(rules.kinds))
 
 
@@ -104,21 +104,15 @@ def _distinct(reasons: Iterable[Reason]) -> list[Reason]:
     return [*{repr(each): each for each in reasons}.values()]
 
 
-def _list_notes(world: World, working: list[App], rules: Rules) -> Iterator[Reason]:
+def _list_notes(world: World, working: list[App]) -> Iterator[Reason]:
     sharing = Counter(service for each in working for service in each.services)
     redundant = [e for e in working if e.ready > 1 or any(sharing[s] > 1 for s in e.services)]
     for key, names in (
         ("judged-by-pods", [e.name for e in working if not e.routes and e.quorum < 2]),
         ("quorum", [f"{e.name} ({e.quorum}/{e.wanted})" for e in working if e.quorum > 1]),
         ("dependencies", [f"{e.name} → {s.partition('/')[2]}" for e in working for s in e.needs]),
-        (
-            "unspread",
-            [e.name for e in redundant if ZONE in rules.kinds and not _is_spread(world, e)],
-        ),
-        (
-            "unbudgeted",
-            [e.name for e in redundant if DRAIN in rules.kinds and not _has_budget(world, e)],
-        ),
+        ("unspread", [e.name for e in redundant if not _is_spread(world, e)]),
+        ("unbudgeted", [e.name for e in redundant if not _has_budget(world, e)]),
         ("storage", [each.name for each in working if _has_local_claim(world, each)]),
         (
             "replicated-data",
