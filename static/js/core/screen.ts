@@ -26,16 +26,23 @@ export const hasKeyboard = (): boolean => matchMedia("(hover: hover)").matches;
 type KeyboardLock = { keyboard?: { lock?(keys: string[]): Promise<void> } };
 
 /** A browser may lack full screen or refuse it, and then the page just fills its window. */
-export function setFullScreen(isOn: boolean): void {
+export function setFullScreen(isOn: boolean, keepsEscape = true): void {
   if (!document.fullscreenEnabled || isOn === Boolean(document.fullscreenElement)) return;
   // With the lock, Escape closes the command line without also leaving full screen.
-  const change = isOn
-    ? document.documentElement.requestFullscreen().then(() => (navigator as KeyboardLock).keyboard?.lock?.(["Escape"]))
-    : document.exitFullscreen();
+  const lock = () => (keepsEscape ? (navigator as KeyboardLock).keyboard?.lock?.(["Escape"]) : undefined);
+  const change = isOn ? document.documentElement.requestFullscreen().then(lock) : document.exitFullscreen();
   change.catch(() => {});
 }
 
 export const toggleFullScreen = (): void => setFullScreen(!document.fullscreenElement);
+
+/** A remote's start button sends F5 or Shift+F5. Enter full screen instead of reloading. */
+export function enterFullScreenOnF5(event: KeyboardEvent): void {
+  if (event.key !== "F5" || event.ctrlKey || event.metaKey || event.altKey) return;
+  event.preventDefault();
+  // The button's next press sends Escape, which has to leave full screen.
+  setFullScreen(true, false);
+}
 
 /** Return whether a phone's keyboard is open, and fit the page into the space above it. The body's `data-typing` says where the field is. */
 export function useIsTyping(): boolean {

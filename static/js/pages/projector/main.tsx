@@ -10,6 +10,7 @@ import { Viewer } from "../../classroom/viewer.ts";
 import { isWithin } from "../../core/clock.ts";
 import { keyName } from "../../core/keys.ts";
 import { pageData } from "../../core/lab.ts";
+import { enterFullScreenOnF5 } from "../../core/screen.ts";
 import { startTooltips } from "../../ui/tooltip.ts";
 import { BACK, BLANK, FORWARD } from "../../remote.js";
 import { Button } from "../../ui/button.tsx";
@@ -69,6 +70,7 @@ document.addEventListener("keydown", (event) => {
   else return;
   event.preventDefault();
 });
+document.addEventListener("keydown", enterFullScreenOnF5);
 startPage(
   () => viewer.lab ?? undefined,
   () => <Projector />,

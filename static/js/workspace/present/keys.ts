@@ -2,7 +2,7 @@
 
 import { useLayoutEffect } from "preact/hooks";
 import { keyName } from "../../core/keys.ts";
-import { toggleFullScreen } from "../../core/screen.ts";
+import { enterFullScreenOnF5, toggleFullScreen } from "../../core/screen.ts";
 import { BACK, FORWARD } from "../../remote.js";
 import { deleteSelectedPod } from "./pod-menu.tsx";
 import type { Presentation } from "./presentation.ts";
@@ -96,6 +96,7 @@ function actionOf(controls: Controls, key: string, target: HTMLElement): Action 
 
 export function useKeys(controls: Controls): void {
   function onKeyDown(event: KeyboardEvent): void {
+    enterFullScreenOnF5(event);
     // An open menu has already taken Escape.
     if (event.ctrlKey || event.metaKey || event.altKey || event.cancelBubble) return;
     const action = actionOf(controls, keyName(event), event.target as HTMLElement);
