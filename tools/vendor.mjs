@@ -1,17 +1,18 @@
 // Bundles the pages' scripts, styles, npm packages and fonts into files with hashed names, and lists them in built.json.
 // `python -m tools.vendor` runs it, and passes what the templates ask for as JSON.
 
-import { build } from "esbuild";
-import { copyFile, readFile, readdir, rm, writeFile } from "node:fs/promises";
+import * as esbuild from "esbuild";
+import { readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { basename, resolve } from "node:path";
+
+import { collectNotices } from "./notices.mjs";
 
 const FOLDER = "static/vendor";
 const BROWSERS = ["es2022", "safari16.4", "chrome117", "firefox125"];
 const OPTIONS = { outdir: FOLDER, bundle: true, minify: true, target: BROWSERS, legalComments: "eof", metafile: true, logLevel: "warning" };
-const LICENCE = "node_modules/@fontsource-variable/jetbrains-mono/LICENSE";
 // Pretendard comes in 92 parts by the letters they hold: a page fetches those that it shows.
 const FONTS = `/*! Pretendard, Copyright (c) 2021 Kil Hyung-jin, with Reserved Font Name Pretendard, and
-JetBrains Mono, Copyright 2020 The JetBrains Mono Project Authors: SIL Open Font License 1.1, OFL.txt. */
+JetBrains Mono, Copyright 2020 The JetBrains Mono Project Authors: SIL Open Font License 1.1, in NOTICES.txt. */
 @import "pretendard/dist/web/variable/pretendardvariable-dynamic-subset.css";
 @import "@fontsource-variable/jetbrains-mono";`;
 
@@ -24,6 +25,15 @@ const [LESSON_PAGE, LAB_PAGE] = ["lesson", "lab"].map((name) => `static/js/pages
 // These use large parts of the lab's page, which a lesson shouldn't load before it needs them.
 const USES_LAB_PANELS = /\/main\.tsx$|\/inspector-content\.tsx$/;
 const staticPath = (file) => `vendor/${basename(file)}`;
+
+const metafiles = [];
+
+/** Run esbuild, and remember what it bundled for the license notices. */
+async function build(options) {
+  const result = await esbuild.build(options);
+  metafiles.push(result.metafile);
+  return result;
+}
 
 /** Bundle a stylesheet, and return its file. */
 async function bundleCss(name, contents) {
@@ -53,7 +63,7 @@ async function bundleSiteScript() {
 
 /** A replay's page holds its whole player. Without a URL of its own, the painter stays on the main thread. */
 async function bundleReplayPlayer(fonts) {
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     ...OPTIONS,
     entryPoints: [{ in: "static/js/pages/replay/main.tsx", out: "replay" }],
     stdin: { contents: await reserveGlobalClasses(), loader: "global-css" },
@@ -62,7 +72,8 @@ async function bundleReplayPlayer(fonts) {
     write: false,
   });
   const [script, styles] = ["replay.js", "replay.css"].map((suffix) => outputFiles.find(({ path }) => path.endsWith(suffix)).text);
-  return { script, styles, fonts: await readFile(`static/${fonts}`, "utf8") };
+  const notices = collectNotices([metafile, metafiles.find(({ outputs }) => `static/${fonts}` in outputs)]);
+  return { script, styles, notices, fonts: await readFile(`static/${fonts}`, "utf8") };
 }
 
 /** esbuild shortens a module's classes to a letter or two, and only avoids the global names in the same build. */
@@ -136,5 +147,5 @@ const manifest = {
   },
 };
 await writeFile(`${FOLDER}/replay.json`, JSON.stringify(await bundleReplayPlayer(manifest.fonts)));
-await copyFile(LICENCE, `${FOLDER}/OFL.txt`);
+await writeFile(`${FOLDER}/NOTICES.txt`, collectNotices(metafiles));
 await writeFile(`${FOLDER}/built.json`, JSON.stringify(manifest));

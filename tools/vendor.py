@@ -24,7 +24,14 @@ from tools.script_strings import extract
 ROOT = Path(__file__).resolve().parents[1]
 BUILT = ROOT / "static" / "vendor"
 STAMP = BUILT / ".stamp"
-SOURCES = ("package.json", "package-lock.json", "tools/vendor.mjs", "tsconfig.json")
+SOURCES = (
+    "LICENSE",
+    "package.json",
+    "package-lock.json",
+    "tools/notices.mjs",
+    "tools/vendor.mjs",
+    "tsconfig.json",
+)
 NODE_MIN = 20
 """The oldest major version that works with esbuild and our lock file."""
 INSTALL_TIMEOUT_S = 300

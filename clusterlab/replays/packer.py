@@ -6,6 +6,7 @@ import hashlib
 import re
 from collections.abc import Collection
 from functools import cache
+from html import escape
 from typing import NamedTuple
 
 import msgspec
@@ -42,6 +43,7 @@ class Player(msgspec.Struct):
     script: str
     styles: str
     fonts: str
+    notices: str
     strings: tuple[str, ...]
 
 
@@ -117,6 +119,7 @@ def pack(content: Content, title: str, language: str, try_url: str = "") -> Page
         "styles": _embed_fonts(player.fonts, title + "".join(shown)) + player.styles,
         "script": script,
         "data": _base64(content.data),
+        "notices": escape(player.notices, quote=False),
         "try_url": try_url,
     }
     return Page(render_to_string("replays/player.html", context), policy)
@@ -128,8 +131,8 @@ def _load_player() -> Player:
 
 
 def _embed_fonts(stylesheet: str, text: str) -> str:
-    """Return the fonts' license notice, and the subsets that a text needs. Where subsets overlap, the later one wins."""
-    rules, used = [stylesheet[stylesheet.index("/*!") :]], {*map(ord, set(text))}
+    """Return the font subsets that a text needs. Where subsets overlap, the later one wins."""
+    rules, used = [], {*map(ord, set(text))}
     missing: dict[str, set[int]] = {}
     for face in reversed([*FONT_FACE.finditer(stylesheet)]):
         family, file, ranges = face.groups()

@@ -70,17 +70,14 @@ def test_the_lock_names_no_registry_and_every_package_is_pinned() -> None:
     assert all(version[0].isdigit() for version in pins.values()), pins
 
 
-def test_the_page_of_licences_names_every_package_that_is_bundled() -> None:
-    page = (vendor.ROOT / "docs" / "licences.md").read_text()
-    bundled = {
-        name.removeprefix("node_modules/"): each
-        for name, each in LOCK["packages"].items()
-        if name and not each.get("dev")
-    }
+def test_the_notices_cover_every_dependency_and_none_is_copyleft() -> None:
+    notices = (vendor.BUILT / "NOTICES.txt").read_text("utf-8")
+    bundled = set(re.findall(r"^={80}\n(\S+) \S+\n={80}$", notices, re.MULTILINE))
 
-    rows = [f"| {name} | {each['version']} | {each['license']} |" for name, each in bundled.items()]
-    assert [row for row in rows if row not in page] == []
-    assert [row for row in rows if "GPL" in row] == []
+    assert bundled > set(LOCK["packages"][""]["dependencies"])
+    for path, package in LOCK["packages"].items():
+        if path.rpartition("node_modules/")[2] in bundled:
+            assert any("GPL" not in choice for choice in package["license"].split(" OR ")), path
 
 
 def test_no_shortened_class_collides_with_a_global_one() -> None:

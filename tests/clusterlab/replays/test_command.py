@@ -28,6 +28,9 @@ def script(name):
 def test_a_busy_ten_minute_demo_in_korean_fits_in_one_and_a_half_megabytes(record):
     html = record(f"{script('rollout')}power-off worker-3\nwait 7m\nkubectl get pods -A", "ko")
     assert len(html.encode()) < 1_500_000
+    for notice in ("Apache License", "Jason Miller", "Kil Hyung-jin", "JetBrains Mono Project"):
+        assert notice in html
+    assert "Permission is hereby granted" in html and "SIL OPEN FONT LICENSE" in html
     replay = unpack(html)
     story = endings(replay)[-1]["story"].values()
     times = {at for chapter in replay["chapters"] for at, _ in chapter["frames"]}
