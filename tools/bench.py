@@ -57,7 +57,7 @@ CEILINGS = {
     "60 people open the home page and a lab right after startup": 18,
     "Postgres, 200 students: 30 click together, p95": 450,
     "SQLite, 200 students: 30 click together, p95": 600,
-    "The same, with all 200 in the costliest lesson": 0.3,
+    "Checking 200 running lessons, all in the costliest lesson": 0.3,
     "One frame with the problems list, 4 workers": 3,
     "500 viewers of one lab at 10 Hz: latency, p99": 400,
     "Worker killed: all 250 labs resume": 12,

@@ -67,7 +67,7 @@ def measure_course(row: Callable[..., dict[str, Any]]) -> list[dict[str, Any]]:
     costs = {name: _checking_cost(each) for name, each in registry.course_lessons().items()}
     average = sum(costs.values()) / len(costs)
     name = f"Checking {LESSONS} running lessons, spread over both courses"
-    worst = f"The same, with all {LESSONS} in the costliest lesson"
+    worst = f"Checking {LESSONS} running lessons, all in the costliest lesson"
     return [
         row(name, average * LESSONS, "cores", 0.1),
         row(worst, max(costs.values()) * LESSONS, "cores", 0.1),

@@ -1,18 +1,22 @@
 """Take the pictures for the README and the manual: `python -m tools.screenshots`.
 
 Starts a temporary site, uses it in Chromium in each language, and writes docs/images. Set PORT to
-choose the site's port.
+choose the site's port. To retake only some pictures, name them: `python -m tools.screenshots loop`.
 """
 
+import base64
 import io
 import os
 import sys
 import tempfile
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 from PIL import Image
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
+from tests.support.browser.visitor import Visitor
 from tests.support.server.running import PATIENCE_S, Site, free_port
 from tools.machine import find_chromium
 
@@ -29,10 +33,17 @@ FLAGS = [
     "--disable-dev-shm-usage",
 ]
 PASSWORD = "only for the screenshots"
-RECOVERED_AT = (6, 5)
-"""The lab clock passes this minute and second before the replacement pods are ready."""
-STEP_MS = 20_000
-"""If a step doesn't move the clock in this time, nothing is left to happen."""
+LOOP_TITLES = {
+    "en": ("1. Break it", "2. See why", "3. Fix it and try again"),
+    "ko": ("1. 고장 내기", "2. 원인 보기", "3. 고치고 다시 도전"),
+}
+LOOP_BUTTONS = {"en": ("Why?", "Try to prevent it"), "ko": ("왜?", "막아 보기")}
+LOOP_SCREEN = (390, 640)
+"""Three phone screens side by side are still legible at a README's width."""
+LOOP_STYLE = (
+    "display: flex; gap: 14px; width: max-content; padding: 14px; background: #2b3a4d;"
+    " color: white; font-size: 26px; font-weight: 700; text-align: center"
+)
 BREAK_APPS = (
     """kubectl patch service cart -p '{"spec": {"selector": {"app": "crat"}}}'""",
     "echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: lock-pay},"
@@ -43,56 +54,83 @@ SETTLE_MS = 1_500
 """Time for the page to finish drawing a change."""
 
 
-def open_page(browser: Browser, url: str, language: str) -> Page:
+def open_page(browser: Browser, site: Site, language: str, **options: Any) -> Page:
     """Open the site as a new visitor."""
     context = browser.new_context(
-        base_url=url,
+        base_url=site.url,
         viewport={"width": 1280, "height": 800},
         locale=LOCALES[language],
         color_scheme="dark",
+        **options,
     )
     context.set_default_timeout(PATIENCE_S * 1000)
     return context.new_page()
 
 
-def capture(page: Page) -> Image.Image:
-    """Return the page as an image, without hover effects."""
+def capture(page: Page) -> bytes:
+    """Return the page as a PNG, without hover effects."""
     page.mouse.move(0, 0)
     page.evaluate("document.activeElement.blur(); document.fonts.ready.then(() => {})")
     page.wait_for_timeout(SETTLE_MS)
-    return Image.open(io.BytesIO(page.screenshot())).convert("RGB")
+    return page.screenshot()
 
 
-def record_node_failure(page: Page) -> list[Image.Image]:
-    """Power off worker-3 in a paused lab, and capture each event until its pods are replaced."""
-    page.goto("/")
-    page.locator("main form button.card-link").click()
-    expect(page.locator("body.lab:not(.loading)")).to_be_attached()
-    speed, clock = page.locator("#pace"), page.locator("#labclock")
-    expect(speed).to_contain_text("×")
-    page.locator("#play").click()
-    expect(speed).not_to_contain_text("×")
-    frames = [capture(page)]
-    page.locator('[data-power="worker-3"]').click()
-    expect(page.locator("#story > ol > li").first).to_be_attached()
-    frames.append(capture(page))
-    while True:
-        before = clock.inner_text()
-        # The button is in the speed menu, which would cover the picture.
-        page.locator('#controls [data-term="step"]').dispatch_event("click")
-        try:
-            expect(clock).not_to_have_text(before, timeout=STEP_MS)
-        except AssertionError:
-            assert tuple(map(int, before.split(":"))) >= RECOVERED_AT, (
-                f"the lab stopped at {before}"
-            )
-            return frames
-        expect(speed).not_to_contain_text("×")
-        frames.append(capture(page))
+def play_loop(visitor: Visitor, language: str) -> list[bytes]:
+    """Capture the loss of worker-3, a step of Why?, and a rematch that a second pay pod wins."""
+    page = visitor.page
+    why, prevent = (
+        page.get_by_role("button", name=name, exact=True) for name in LOOP_BUTTONS[language]
+    )
+    page.locator("#scene [data-power=worker-3]").click()
+    expect(page.locator("#scene [data-node=worker-3]")).to_have_attribute("data-look", "off")
+    visitor.advance(10)
+    screens = [capture(page)]
+
+    visitor.advance(410)
+    expect(prevent).to_be_visible()
+    why.click()
+    forward = page.locator("#loop [data-main]")
+    for _ in range(2):
+        forward.click()
+        page.wait_for_timeout(SETTLE_MS)
+    screens.append(capture(page))
+
+    page.keyboard.press("Escape")
+    prevent.click()
+    expect(page.locator("#loop, #scene [data-look=off]")).to_have_count(0)
+    page.locator("#scene [data-name='deployment/pay'] button").last.click()
+    page.locator("[data-rematch]").click()
+    expect(page.locator("#loop [data-main]:not([aria-busy=true])")).to_be_visible()
+    expect(page.locator("[data-caption]")).to_have_attribute("data-level", "ok")
+    return [*screens, capture(page)]
 
 
-def capture_apps(page: Page) -> Image.Image:
+def capture_loop(browser: Browser, site: Site, language: str) -> bytes:
+    """Put the loop's three screens side by side, each under its title."""
+    page = open_page(
+        browser, site, language, device_scale_factor=2, reduced_motion="reduce", bypass_csp=True
+    )
+    page.add_init_script("globalThis.skipsBeats = true")
+    width, height = LOOP_SCREEN
+    page.set_viewport_size({"width": width, "height": height})
+    screens = play_loop(Visitor(site, page).open_lab(), language)
+    panels = "".join(
+        f'<div>{title}<img width="{width}" style="display: block; margin-top: 10px; border-radius: 12px"'
+        f' src="data:image/png;base64,{base64.b64encode(screen).decode()}"></div>'
+        for title, screen in zip(LOOP_TITLES[language], screens, strict=True)
+    )
+    # One of the site's own pages supplies the fonts.
+    page.goto("/manual/")
+    page.set_viewport_size({"width": 4 * width, "height": 2 * height})
+    sheet = f'<div id="sheet" style="{LOOP_STYLE}">{panels}</div>'
+    page.evaluate("html => { document.body.innerHTML = html; }", sheet)
+    page.wait_for_timeout(SETTLE_MS)
+    return page.locator("#sheet").screenshot()
+
+
+def capture_apps(browser: Browser, site: Site, language: str) -> bytes:
     """Break two of the shop's apps from the terminal, and follow a request in the Apps view."""
+    page = open_page(browser, site, language)
     page.goto("/")
     page.locator("main form button.card-link").click()
     page.locator("[data-tab=apps]").click()
@@ -108,8 +146,9 @@ def capture_apps(page: Page) -> Image.Image:
     return capture(page)
 
 
-def capture_lesson(page: Page) -> Image.Image:
+def capture_lesson(browser: Browser, site: Site, language: str) -> bytes:
     """Fail lesson 7's challenge, and replay the outage."""
+    page = open_page(browser, site, language)
     page.goto("/lesson/a-node-dies")
     page.locator("main [name=challenge]").click()
     page.locator("[data-test]").click()
@@ -118,16 +157,17 @@ def capture_lesson(page: Page) -> Image.Image:
     return capture(page)
 
 
-def capture_setup(page: Page) -> Image.Image:
+def capture_setup(browser: Browser, site: Site, language: str) -> bytes:
     """Capture the form for the first account, which only a new site shows."""
+    page = open_page(browser, site, language)
     page.goto("/teach")
     page.locator("[name=username]").fill("instructor")
     return capture(page)
 
 
-def capture_class(browser: Browser, url: str, language: str) -> Image.Image:
+def capture_class(browser: Browser, site: Site, language: str) -> bytes:
     """Teach the shipped class up to its first question, and capture the instructor's console."""
-    console = open_page(browser, url, language)
+    console = open_page(browser, site, language)
     console.goto("/teach")
     console.locator("[name=username]").fill("instructor")
     for field in console.locator("[type=password]").all():
@@ -135,7 +175,7 @@ def capture_class(browser: Browser, url: str, language: str) -> Image.Image:
     console.locator("main .primary").click()
     console.locator('[data-teach][value="sheet:a-node-dies"]').click()
     code = "".join(console.locator("#poster [data-code]").inner_text().split())
-    students = [open_page(browser, url, language) for _ in STUDENTS[language]]
+    students = [open_page(browser, site, language) for _ in STUDENTS[language]]
     for student, name in zip(students, STUDENTS[language], strict=True):
         student.goto("/join")
         student.locator("#class-code").press_sequentially(code)
@@ -150,35 +190,39 @@ def capture_class(browser: Browser, url: str, language: str) -> Image.Image:
     return capture(console)
 
 
-def save(frames: list[Image.Image], name: str) -> None:
-    """Write a picture, or an animation that lingers on its last frame."""
-    durations = [1_800] * (len(frames) - 1) + [4_000]
+PICTURES: dict[str, Callable[[Browser, Site, str], bytes]] = {
+    "setup": capture_setup,
+    "loop": capture_loop,
+    "apps": capture_apps,
+    "lesson": capture_lesson,
+    "class": capture_class,
+}
+"""In the order that they're taken. `class` creates an account, so `setup` has to come before it."""
+
+
+def save(png: bytes, name: str) -> None:
+    """Write a picture as WebP."""
     path = IMAGES / f"{name}.webp"
-    frames[0].save(
-        path, save_all=True, append_images=frames[1:], duration=durations, quality=70, method=6
-    )
-    print(f"{path.name}: {len(frames)} frames, {path.stat().st_size // 1024} KiB", flush=True)
+    Image.open(io.BytesIO(png)).convert("RGB").save(path, quality=70, method=6)
+    print(f"{path.name}: {path.stat().st_size // 1024} KiB", flush=True)
 
 
 def main() -> None:
-    """Take every picture."""
+    """Take the pictures that the command line names, or all of them."""
+    names = set(sys.argv[1:] or PICTURES)
+    if not names <= PICTURES.keys():
+        sys.exit(f"Choose from these pictures: {', '.join(PICTURES)}.")
     binary = find_chromium() or sys.exit("Chromium isn't installed. Run `make test` to install it.")
     port = os.environ.get("PORT") or str(free_port())
-    url = f"http://127.0.0.1:{port}"
     expect.set_options(timeout=PATIENCE_S * 1000)
     IMAGES.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory() as folder, sync_playwright() as playwright:
         site = Site(Path(folder), PORT=port)
         try:
-            for language in LOCALES:
-                with playwright.chromium.launch(executable_path=binary, args=FLAGS) as browser:
-                    if language == "en":
-                        save([capture_setup(open_page(browser, url, language))], "setup.en")
-                    frames = record_node_failure(open_page(browser, url, language))
-                    save(frames, f"node-failure.{language}")
-                    save([capture_apps(open_page(browser, url, language))], f"apps.{language}")
-                    save([capture_lesson(open_page(browser, url, language))], f"lesson.{language}")
-                    save([capture_class(browser, url, language)], f"class.{language}")
+            for name in (each for each in PICTURES if each in names):
+                for language in ["en"] if name == "setup" else LOCALES:
+                    with playwright.chromium.launch(executable_path=binary, args=FLAGS) as browser:
+                        save(PICTURES[name](browser, site, language), f"{name}.{language}")
         finally:
             site.end()
 

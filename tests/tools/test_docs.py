@@ -33,6 +33,16 @@ def test_every_relative_link_resolves() -> None:
     assert [(page.name, link) for page, link in links if not resolves(page, link)] == []
 
 
+def test_the_course_guide_lists_every_lesson_by_its_title() -> None:
+    titles = [
+        (str(int(text.parent.name[:2])), text.read_text("utf-8").splitlines()[0].removeprefix("# "))
+        for text in sorted(ROOT.glob("lessons/[0-9]*/en.md"))
+    ]
+
+    assert titles
+    assert re.findall(r"(?m)^\| (\d+) \| (.+?) \|", prose(ROOT / "docs" / "course.md")) == titles
+
+
 def test_the_licenses_page_names_every_python_requirement() -> None:
     page = (ROOT / "docs" / "licences.md").read_text("utf-8")
     names = re.findall(r"(?m)^([\w.-]+)==", (ROOT / "requirements.txt").read_text())

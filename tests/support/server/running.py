@@ -345,7 +345,7 @@ class Site:
     """A running ClusterLab and its processes."""
 
     def __init__(self, folder: Path, *command: str, **settings: str) -> None:
-        self.port, self.folder = free_port(), folder
+        self.port, self.folder = int(settings.get("PORT") or free_port()), folder
         self.url = f"http://127.0.0.1:{self.port}"
         environ = {k: v for k, v in os.environ.items() if k not in ("REDIS_URL", "DATABASE_URL")}
         environ |= {"PORT": str(self.port), "CLUSTERLAB_STATE": str(folder), "DEBUG": ""}

@@ -80,8 +80,9 @@ def test_a_mistake_in_a_row_of_figures_is_reported_with_its_line(tmp_path, figur
     assert message in problem.text
 
 
-def test_the_course_guide_names_steps_that_exist():
-    guide = (registry.COURSE_DIR.parent / "docs" / "course.md").read_text(encoding="utf-8")
+def test_the_lesson_reference_names_steps_that_exist():
+    page = (registry.COURSE_DIR.parent / "docs" / "lessons.md").read_text(encoding="utf-8")
+    guide = page.partition("## What each step of the first course covers")[2]
     lessons = registry.course_lessons().values()
 
     named = set(re.findall(r"(\d+) `([a-z-]+)`", guide))
