@@ -6,6 +6,7 @@ import os
 import re
 import secrets
 import sys
+import tempfile
 from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit, urlunsplit
@@ -35,16 +36,41 @@ def _state_dir() -> Path:
     return Path(os.environ.get("XDG_DATA_HOME") or Path.home() / ".local" / "share") / "clusterlab"
 
 
-STATE_DIR = _state_dir()
-try:
-    STATE_DIR.mkdir(parents=True, exist_ok=True)
-    if not os.access(STATE_DIR, os.W_OK):
-        raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
-except OSError as _problem:
-    raise SystemExit(
-        f"Can't write to the state folder {STATE_DIR} ({_problem.strerror}). "
-        "Choose another folder: CLUSTERLAB_STATE=/path/to/folder"
-    ) from None
+def _temporary_state_dir() -> Path:
+    """Return a private folder in TMPDIR that this user's processes share."""
+    try:
+        folder = Path(tempfile.gettempdir()) / f"clusterlab-cache-{os.getuid()}"
+        folder.mkdir(mode=0o700, exist_ok=True)
+        if folder.lstat().st_uid != os.getuid():
+            raise PermissionError(errno.EACCES, f"{folder} belongs to another user")
+    except OSError as problem:
+        raise SystemExit(
+            f"Can't write to the state folder or a temporary one ({problem.strerror}). "
+            "Mount a writable /tmp, or set TMPDIR."
+        ) from None
+    return folder
+
+
+def _writable_state_dir() -> Path:
+    """Create the state folder. If it would only hold caches, a temporary one can stand in for it."""
+    folder = _state_dir()
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        if not os.access(folder, os.W_OK):
+            raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
+    except OSError as problem:
+        if os.environ.get("DATABASE_URL") and os.environ.get("SECRET_KEY"):
+            return _temporary_state_dir()
+        raise SystemExit(
+            f"Can't write to the state folder {folder} ({problem.strerror}). "
+            "Choose another folder: CLUSTERLAB_STATE=/path/to/folder"
+        ) from None
+    return folder
+
+
+STATE_DIR = _writable_state_dir()
+PREBUILT_DIR = BASE_DIR / "prebuilt"
+"""The read-only caches that the Dockerfile builds, laid out like a state folder."""
 
 
 def _number(name: str, default: int) -> int:

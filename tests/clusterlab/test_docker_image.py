@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from django.conf import settings
 from docker.utils.build import exclude_paths
 
 from clusterlab.jobs.models import QUEUES
@@ -21,11 +22,8 @@ from clusterlab.runtime.site.web import daphne_argv
 from tests.support.server.compose_file import Composed
 from tests.support.server.running import ROOT
 
-STEPS = [
-    line.removeprefix("RUN ")
-    for line in (ROOT / "Dockerfile").read_text().splitlines()
-    if line.startswith("RUN ")
-]
+_, BUILD_STAGE, FINAL_STAGE = (ROOT / "Dockerfile").read_text().split("FROM ")
+STEPS = re.findall(r"(?m)^RUN (.+)", BUILD_STAGE)
 PLANTED = (
     ".git/config", ".venv/bin/python", ".run/secret", ".run/clusterlab.sqlite3", ".env",
     "node_modules/esbuild/bin", "static/vendor/old.js", "staticfiles/old.js", "tests/__init__.py",
@@ -35,7 +33,7 @@ PLANTED = (
 NEEDED = (
     "manage.py", "clusterlab/settings.py", "simulation/lab/lab.py", "static/js/words.js",
     "templates/lab.html", "locale/ko/LC_MESSAGES/django.po", "tools/words.py", "tools/vendor.mjs",
-    "package-lock.json", "requirements.txt", "requirements-node.txt",
+    "LICENSE", "package-lock.json", "requirements.txt", "requirements-node.txt",
 )  # fmt: skip
 OF_ONE_MACHINE = {
     "PORT",
@@ -49,6 +47,11 @@ OF_ONE_MACHINE = {
 """Settings for which containers have other means, or no use."""
 NO_SETTINGS = {"CLUSTERLAB_BEGUN", "CLUSTERLAB_STATIC", "CLUSTERLAB_TRY", "XDG_DATA_HOME"}
 """What one start tells its parts, and what a desktop tells all programs."""
+
+
+def environment_of(stage: str) -> dict[str, str]:
+    (line,) = re.findall(r"(?m)^ENV (.+)", stage)
+    return dict(each.split("=") for each in line.replace("/srv/clusterlab/", "").split())
 
 
 def test_nothing_of_a_developer_s_machine_comes_into_the_image(tmp_path: Path) -> None:
@@ -87,11 +90,14 @@ def test_collecting_the_page_s_files_leaves_no_secret_in_a_layer(tmp_path: Path)
 
     subprocess.run(
         ["sh", "-ec", step], cwd=folder, check=True, capture_output=True,
-        env={**environ, "TMPDIR": str(tmp_path), "PYTHONPATH": ""},
+        env={**environ, **environment_of(BUILD_STAGE), "TMPDIR": str(tmp_path), "PYTHONPATH": ""},
     )  # fmt: skip
 
-    assert list((folder / ".run").iterdir()) == [folder / ".run" / "staticfiles"]
-    assert (folder / ".run" / "staticfiles" / "js" / "words.js").exists()
+    final = environment_of(FINAL_STAGE)
+    assert list((folder / final["CLUSTERLAB_STATIC"]).glob("vendor/*.js.gz"))
+    assert (folder / settings.PREBUILT_DIR.name).is_dir()
+    assert not (folder / final["CLUSTERLAB_STATE"]).exists(), "a volume would hide it"
+    assert "SECRET_KEY" not in final
     assert [path for path in tmp_path.rglob("secret") if path.is_file()] == []
 
 
@@ -102,7 +108,7 @@ def test_the_environment_is_built_before_and_the_files_are_copied_after() -> Non
         "or each change installs everything anew"
     )
     assert text.index("COPY . .") < text.index("tools.vendor") < text.index("collectstatic")
-    assert text.rindex("chown") < text.index("USER clusterlab")
+    assert re.search(r"(?m)^USER [1-9]", FINAL_STAGE), "runAsNonRoot needs a numeric user"
 
 
 def test_containers_start_the_same_parts_as_make_run() -> None:

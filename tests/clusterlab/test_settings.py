@@ -132,6 +132,22 @@ def test_a_machine_that_gets_another_address_answers_to_that_one(
     assert not validate_host("192.168.0.7", names)
 
 
+def test_only_caches_move_out_of_an_unwritable_state_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
+    (tmp_path / "file").touch()
+    state = str(tmp_path / "file" / "state")
+    environ = {"CLUSTERLAB_STATE": state, "DATABASE_URL": "postgres:///labs", "SECRET_KEY": "key"}
+
+    folder = read_settings(**environ)["STATE_DIR"]
+
+    assert folder.parent == tmp_path and folder.stat().st_mode & 0o777 == 0o700
+    for missing in ("DATABASE_URL", "SECRET_KEY"):
+        with pytest.raises(SystemExit, match="Choose another folder"):
+            read_settings(**environ | {missing: ""})
+
+
 def test_a_folder_may_have_any_name(tmp_path: Path) -> None:
     state = tmp_path / "c#? %41"
     found = read_settings(CLUSTERLAB_STATE=str(state), DATABASE_URL="")

@@ -37,13 +37,13 @@ engine_digest()
 
 def has_entry(name: str) -> bool:
     """Return whether an entry exists. It may still turn out to be corrupt."""
-    return _path(name).exists()
+    return _find(name).exists()
 
 
 def read_entry(name: str) -> bytes | None:
     """Return a cached lab, or None if it's missing or corrupt."""
     try:
-        content = _path(name).read_bytes()
+        content = _find(name).read_bytes()
     except OSError:
         return None
     digest, copy = content[:32], content[32:]
@@ -70,6 +70,12 @@ def write_entry(name: str, copy: bytes) -> None:
         # A full disk has taken some of it.
         with contextlib.suppress(OSError):
             part.unlink(missing_ok=True)
+
+
+def _find(name: str) -> Path:
+    """Return an entry's file in the state folder, or else the one that the container image may have."""
+    path = _path(name)
+    return path if path.exists() else settings.PREBUILT_DIR / path.relative_to(settings.STATE_DIR)
 
 
 def _path(name: str) -> Path:

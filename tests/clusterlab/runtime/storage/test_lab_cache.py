@@ -188,6 +188,15 @@ def test_a_file_that_is_damaged_or_of_another_engine_counts_as_none(
     assert len(births) == 2
 
 
+def test_the_images_labs_are_found_with_any_state_folder(settings: Any, tmp_path: Path) -> None:
+    lab = bytes(limits.COPY_FILE_BYTES_MIN)
+    disk_cache.write_entry("large", lab)
+
+    settings.PREBUILT_DIR, settings.STATE_DIR = tmp_path, tmp_path / "volume"
+
+    assert disk_cache.has_entry("large") and disk_cache.read_entry("large") == lab
+
+
 def test_a_full_disk_keeps_no_part_of_a_copy(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(limits, "COPY_FILE_BYTES_MIN", 1_000)
     before = resource.getrlimit(resource.RLIMIT_FSIZE)
