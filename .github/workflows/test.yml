@@ -30,12 +30,12 @@ jobs:
       CLIENT_TESTS: required
       LMS_TESTS: required
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           persist-credentials: false
 
       # tools/machine.py installs kubectl, Helm and geckodriver with it.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
