@@ -15,6 +15,8 @@ USAGE = """usage: clusterlab up                                    start the ser
        clusterlab setup-link                            print the link that creates the first account
        clusterlab account ACTION USERNAME               disable or enable an account, or print its reset-link
        clusterlab changepassword USERNAME               set an account's password
+       clusterlab backup FILE                           save the site's data, even while it runs
+       clusterlab restore FILE                          replace the site's data with a backup
        clusterlab migrate                               update the database's tables
        clusterlab regrade TASK                          grade a task's attempts again
        clusterlab lesson new FOLDER                     create a lesson from a template
@@ -27,6 +29,8 @@ DJANGO_COMMANDS = (
     "setup-link",
     "account",
     "changepassword",
+    "backup",
+    "restore",
     "migrate",
     "regrade",
     "lesson",

@@ -16,6 +16,11 @@ from clusterlab.runtime import limits
 _OURS = f"{settings.REDIS_PREFIX}cl:"
 
 
+def prefix() -> str:
+    """The start of all of this site's keys."""
+    return _OURS
+
+
 def lease(lab: str) -> str:
     """The host of a lab."""
     return f"{_OURS}lease:{lab}"

@@ -18,18 +18,19 @@ class FolderInUse(Exception):
     """Another server is using the folder. The message is that server's URL."""
 
 
-def lock_folder(folder: Path, address: str) -> IO[str]:
+def lock_folder(folder: Path, address: str, is_shared: bool = False) -> IO[str]:
     """Lock a state folder for as long as the returned file stays open.
 
     Two servers would share one database but have separate Redis instances, so they would take each other's
-    labs. The kernel releases the lock when the process exits, even after a crash.
+    labs. The kernel releases the lock when the process exits, even after a crash. Servers that share a
+    Redis can share the lock, which still keeps a restore out.
     """
     # Windows has no such module.
     import fcntl
 
     lock = (folder / "lock").open("a+", encoding="utf-8")
     try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        fcntl.flock(lock, (fcntl.LOCK_SH if is_shared else fcntl.LOCK_EX) | fcntl.LOCK_NB)
     except OSError:
         lock.seek(0)
         said = lock.read()

@@ -26,6 +26,8 @@ from clusterlab import addresses
 from clusterlab.runtime import limits
 from clusterlab.runtime.site import forking, site_lock, state_folder
 from clusterlab.runtime.site.open_files import raise_open_file_limit
+from clusterlab.runtime.site.release import record_release
+from clusterlab.runtime.site.restore import clear_stale_redis
 from clusterlab.runtime.site.supervisor import (
     VALKEY_LOG,
     Supervisor,
@@ -89,7 +91,8 @@ class Command(BaseCommand):
             os.environ["CLUSTERLAB_IMAGES"] = str(settings.IMAGES_PATH)
         has_own_redis = not os.environ.get("REDIS_URL")
         # Held until this process ends. With a Redis in common several starts work together.
-        lock = _occupy(direct_url(host, port)) if has_own_redis else None
+        needs_lock = has_own_redis or not os.environ.get("DATABASE_URL")
+        lock = _occupy(direct_url(host, port), not has_own_redis) if needs_lock else None
         _check_port(host, port)
         _on_stop_signal(_interrupt)
         self.stdout.write("  Starting ClusterLab. Its address will appear here when it's ready.")
@@ -170,8 +173,11 @@ class Command(BaseCommand):
         _use_redis(url)
         try:
             call_command("migrate", verbosity=0, interactive=False)
+            record_release(settings.STATE_DIR)
             site = site_lock.get_site_id()
             is_ours = site_lock.try_acquire(site)
+            if is_ours:
+                clear_stale_redis(settings.STATE_DIR)
         except OperationalError as problem:
             raise CommandError(f"Can't connect to the database. {_in_one_line(problem)}") from None
         except RedisError as problem:
@@ -275,9 +281,9 @@ def _own_name() -> str:
     return hashlib.sha256(where.encode()).hexdigest()[:8]
 
 
-def _occupy(address: str) -> IO[str]:
+def _occupy(address: str, is_shared: bool) -> IO[str]:
     try:
-        return state_folder.lock_folder(settings.STATE_DIR, address)
+        return state_folder.lock_folder(settings.STATE_DIR, address, is_shared)
     except state_folder.FolderInUse as problem:
         raise CommandError(
             f"Another ClusterLab is already using this state folder: {problem}\n"
