@@ -90,6 +90,20 @@ def check_pods_are_deleted_and_scaled(presenter: Visitor) -> None:
     expect_large_text(presenter)
 
 
+def check_a_long_table_keeps_its_command_and_headings(presenter: Visitor) -> None:
+    log = presenter.page.locator("#terminal [role=log]")
+    presenter.page.keyboard.type("kubectl get pods -A\n")
+    top = [log.get_by_text(text) for text in ("kubectl get pods -A", "RESTARTS")]
+    rows = log.get_by_text("Running", exact=True)
+    for each in (*top, rows.first):
+        expect(each).to_be_in_viewport()
+    expect(rows.last).not_to_be_in_viewport()
+
+    log.evaluate("log => log.scrollTo(0, log.scrollHeight)")
+    for each in (rows.last, *top):
+        expect(each).to_be_in_viewport()
+
+
 def check_the_command_line_takes_the_keys(presenter: Visitor) -> None:
     page = presenter.page
     page.keyboard.press("x")
@@ -99,6 +113,7 @@ def check_the_command_line_takes_the_keys(presenter: Visitor) -> None:
     presenter.wait_for_output("UP-TO-DATE")
     expect_large_text(presenter)
     assert presenter.axe_violations() == []
+    check_a_long_table_keeps_its_command_and_headings(presenter)
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
     expect(page.locator("#scene")).to_be_hidden()

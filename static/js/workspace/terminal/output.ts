@@ -92,16 +92,25 @@ export class Output {
     return Math.floor(this.log.clientWidth / (COLUMN_EM * parseFloat(getComputedStyle(this.log).fontSize))) || 80;
   }
 
+  get #isPresented(): boolean {
+    return this.log.closest("[data-present]") !== null;
+  }
+
   /** With `showsStart`, output that arrives together and doesn't fit opens at its first line. */
   add(entry: Entry, showsStart = false): void {
     const added = this.#format(entry);
     this.#evidence = null;
     if (entry.kind !== "output") this.log.scrollLeft = 0;
     if (entry.kind === "command" || entry.kind === "note") {
+      this.#command?.classList.remove(styles.pinned);
       this.#command = added;
-      this.#anchor = null;
+      this.#anchor = this.#isPresented ? added : null;
       this.#isFollowing = true;
-    } else if (entry.kind === "output" && !this.#isScrollPending) this.#anchor = showsStart ? added : null;
+    } else if (entry.kind === "output" && !this.#isScrollPending) {
+      // An audience reads from the command down. Later output, such as a watch's rows, scrolls up beneath it.
+      if (this.#isPresented) this.#anchor = this.log.lastChild === this.#command ? this.#command : null;
+      else this.#anchor = showsStart ? added : null;
+    }
     this.log.append(added);
     this.#entries.push(entry);
     this.#length += entry.text.length;
@@ -202,7 +211,7 @@ export class Output {
     const name = FIRST_COLUMN.exec(line)?.[0] ?? "";
     const rest = line.slice(name.length);
     return [
-      element("span", `${styles.row} ${isHeading ? styles.muted : ""}`, [
+      element("span", `${styles.row} ${isHeading ? styles.heading : ""}`, [
         element("span", styles.name, [name]),
         ...(isHeading ? [rest] : markWords(rest, true)),
       ]),
@@ -228,9 +237,20 @@ export class Output {
     return latest.reverse();
   }
 
+  /** In Present, keep the latest command and its table's headings at the top, unless they would hide most of the output. */
+  #pinCommand(): boolean {
+    if (!this.#command) return false;
+    const height = this.#isPresented ? this.#command.offsetHeight : 0;
+    this.log.style.setProperty("--command-height", `${height}px`);
+    return this.#command.classList.toggle(styles.pinned, height > 0 && height < this.log.clientHeight / 2);
+  }
+
   #scroll(): void {
     this.#isScrollPending = false;
+    const isPinned = this.#pinCommand();
     if (!this.#isFollowing) return;
+    // While the command sticks to the top, its offset is the scroll position.
+    if (isPinned && this.#anchor) this.log.scrollTop = 0;
     this.log.scrollTop = this.#anchor?.offsetTop ?? this.log.scrollHeight;
     if (this.#evidence) {
       const [match, log] = [this.#evidence.getBoundingClientRect(), this.log.getBoundingClientRect()];
