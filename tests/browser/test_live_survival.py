@@ -35,12 +35,15 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
     student.kubectl("scale deployment pay --replicas=2")
     expect(student.page.locator("[data-kind=Pod][data-key^='default/pay-']")).to_have_count(2)
 
+    page.set_viewport_size({"width": 1280, "height": 720})
     page.locator("#show-students").click()
     page.locator("#students").get_by_role("button", name="Mina").click()
     room.press("Chaos test on the projector")
     for screen in (projector, lab):
         expect(screen.locator("#chaos")).to_contain_text("Mina · The apps survive 3 of 3")
         expect(screen.locator("#chaos")).to_contain_text("Over budget")
+    expect(lab.locator("#terminal")).to_be_hidden()
+    expect(lab.locator("td[data-app=pay]").first).to_be_in_viewport(ratio=0.9)
 
     room.press("Bring everyone back")
     lab.get_by_role("tab", name="Cluster").click()

@@ -24,7 +24,7 @@ export function ConsolePage({ desk }: DeskProps): VNode {
   const problem =
     room.connection === "gone" ? because({ key: "class-gone" }) : viewer.problem || (desk.dialog ? "" : room.error);
   return (
-    <div class={styles.console} data-connection={room.connection} onClick={releaseFocus}>
+    <div class={styles.console} data-connection={room.connection} data-mode={room.state.mode} onClick={releaseFocus}>
       {shared ? <Banner lab={shared.session.lab} message={problem} /> : <ProblemBanner text={problem} />}
       <Header desk={desk} />
       {desk.showsStudents && <Students desk={desk} />}

@@ -73,6 +73,7 @@ export function ChaosView({ url, store, mayRun, starts, driver, inputs, watched,
   const isFirstRun = Boolean(starts && mayRun && tests && !current && !driver);
   useLayoutEffect(() => void (isFirstRun && start()), [isFirstRun]);
 
+  const fixes = current && !current.is_running && !audience && <Fixes store={store} report={current} />;
   const label = !current
     ? t("Run the chaos test")
     : current.is_running
@@ -88,6 +89,7 @@ export function ChaosView({ url, store, mayRun, starts, driver, inputs, watched,
       id="chaos"
       class={styles.chaos}
       data-audience={audience}
+      data-other-lab={Boolean(current?.author) || undefined}
       data-status={current?.is_running ? "pending" : current?.status}
     >
       {isPlaying && (
@@ -145,10 +147,12 @@ export function ChaosView({ url, store, mayRun, starts, driver, inputs, watched,
                 <b>{t("Not tested:")}</b> {withCode(text)}
               </p>
             ))}
-            {!current.is_running && !audience && <Fixes store={store} report={current} />}
+            {!current.author && fixes}
             {current.failures.length > 0 && (
               <ResultsTable store={store} current={current} previous={previous} onPlay={onWatch && play} />
             )}
+            {/* The class is looking at a student's table, so it comes first. */}
+            {current.author && fixes}
             {!current.is_running && <Notes report={current} />}
           </div>
         )}
