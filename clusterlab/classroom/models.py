@@ -131,6 +131,8 @@ class Member(models.Model):
     goal_seq = models.IntegerField(default=0, db_default=0)
     goal_graded_at = models.FloatField(default=0, db_default=0)
     """How many of that copy's commands have been graded against the goal, and the Unix time of that."""
+    goal_shortfall: Any = models.JSONField(null=True)
+    """Why the copy didn't meet the goal then, by language."""
     commands = models.IntegerField(default=0, db_default=0)
     """How many commands the learner ran in their copies, with the terminal, the editor or a button."""
     visit_ends = models.FloatField(null=True)

@@ -46,6 +46,7 @@ urlpatterns = [
     path("class/<str:id>/lab", instructor.show_lab, name="class-lab"),
     path("class/<str:id>/test", last_tests.read_test, name="class-test"),
     path("class/<str:id>/goals", check_options.request_goals, name="class-goals"),
+    path("class/<str:id>/goal-text", check_options.describe_goal, name="class-goal-text"),
     path("class/<str:id>/projector", instructor.show_projector, name="class-projector"),
     path("class/<str:id>/notes", instructor.show_class_notes, name="class-notes"),
     path("class/<str:id>/look/<int:member>", instructor.open_learner_lab, name="class-look"),

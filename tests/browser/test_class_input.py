@@ -42,5 +42,21 @@ def test_a_hand_out_is_refused_visibly_until_its_goal_has_loaded(visit: Visit, s
 
     held[0].continue_()
     page.get_by_role("combobox", name="App").select_option("pay")
+    expect(page.locator("#dialog")).to_contain_text("What’s checked: pay has 1 or more pods")
     room.press("Start")
     expect(page.get_by_role("button", name="Bring everyone back").first).to_be_visible()
+
+
+def test_the_labs_buttons_fit_beside_the_students_on_a_laptop(visit: Visit, site: Site) -> None:
+    room = Classroom(visit, site, what="demo:default")
+    page = room.page
+    page.set_viewport_size({"width": 1280, "height": 720})
+    room.press("Hand out")
+    room.press("Start")
+    expect(page.locator("#prompter")).to_contain_text("Self-paced work")
+
+    page.locator("#show-students").click()
+
+    expect(page.locator("#students")).to_be_visible()
+    bar = page.locator("[data-present] [data-time]")
+    assert bar.evaluate("bar => bar.scrollWidth - bar.clientWidth") == 0

@@ -8,7 +8,7 @@ from clusterlab.classroom import course_hooks, limits
 from clusterlab.classroom.commands import Command
 from clusterlab.classroom.live import (
     bookmarks,
-    goals,
+    goal_check,
     lab_control,
     last_tests,
     mirror,
@@ -50,7 +50,9 @@ def _revisit(command: Command) -> None:
 
 def _copy(command: Command) -> None:
     task = command.text("task", sheet_limits.TASK_LETTERS_MAX, is_needed=False)
-    self_paced.hand_out_copies(command.room, task, goals.parse_goal(command.fields.get("goal")))
+    self_paced.hand_out_copies(
+        command.room, task, goal_check.parse_goal(command.fields.get("goal"))
+    )
     self_paced.put_question_away(command.room)
     mirror.show_overlay(command.room.id, None)
     recording.record(command.room, "copy", task=task)

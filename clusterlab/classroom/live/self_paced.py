@@ -119,9 +119,9 @@ def _enter_copy(room: Classroom, sheet: Sheet, member: Member) -> Link:
     link = forks.fork_lab(lab, pin)
     api_keys.move_keys(Q(link=member.link), link)
     member.link, member.copy = link, room.copies
-    member.has_met_goal, member.goal_seq = False, 0
+    member.has_met_goal, member.goal_seq, member.goal_shortfall = False, 0, None
     OwnedLab.objects.create(person=member.person, link=link)
-    member.save(update_fields=["link", "copy", "has_met_goal", "goal_seq"])
+    member.save(update_fields=["link", "copy", "has_met_goal", "goal_seq", "goal_shortfall"])
     pace = REAL_TIME_PACE if sheet.survival or lab.scenario in catalogue.REAL_TIME else AUTO_PACE
     lab_control.send_scene(link, {"pace": pace})
     return link

@@ -41,6 +41,7 @@ def transfer_member(room: Classroom, lesson: str, old: Member, person: Person) -
         lab_control.release_lab(new.link)
         new.link, new.copy = old.link, old.copy
         new.has_met_goal, new.goal_seq = old.has_met_goal, old.goal_seq
+        new.goal_shortfall = old.goal_shortfall
     if old.hand_at is not None:
         new.hand_at, new.asks = old.hand_at, old.asks
     if old.hints:

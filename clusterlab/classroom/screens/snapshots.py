@@ -55,24 +55,25 @@ def _read_class(room: Classroom, has_wall: bool, has_progress: bool) -> ClassSna
     sheet = load_sheet(room)
     members = list(room.members.filter(removed=False).select_related("link"))
     visits.end_expired_visits(room, sheet.lesson, members)
-    votes = _votes(room)
+    votes, statuses = _votes(room), goals.load_statuses(room)
     yous = {
-        each.pk: state.build_learner_state(room, each, votes.get(each.pk, "")) for each in members
+        each.pk: state.build_learner_state(room, each, votes.get(each.pk, ""))
+        | {"goal": statuses.get(each.pk)}
+        for each in members
     }
     if room.ended_at is not None:
         correct, scored = _count_correct_answers(room)
         for member, you in yous.items():
             you["score"] = {"correct": correct.get(member, 0), "of": scored}
     found = ClassSnapshot(state.build_states(room, sheet), yous)
-    if has_wall or has_progress:
-        goals.request_grades(room)
-        if room.mode == Classroom.OWN:
-            counts = progress.count_progress(room, sheet, members)
-            for role in found.states.keys() - {permissions.LEARNER}:
-                found.states[role]["progress"] = counts
+    goals.request_grades(room)
+    if (has_wall or has_progress) and room.mode == Classroom.OWN:
+        counts = progress.count_progress(room, sheet, members)
+        for role in found.states.keys() - {permissions.LEARNER}:
+            found.states[role]["progress"] = counts
     if has_wall:
         rows = dashboard.build_rows(room, sheet, members, votes)
-        found.rows = {row["id"]: row for row in rows}
+        found.rows = {row["id"]: row | {"goal": statuses.get(row["id"])} for row in rows}
     return found
 
 

@@ -9,10 +9,14 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.classroom.library import check_jobs
 from clusterlab.classroom.library.option_jobs import find_options
+from clusterlab.classroom.live.goal_check import state_goal
 from clusterlab.classroom.permissions import INSTRUCTOR
 from clusterlab.classroom.views.instructor import find_class
+from clusterlab.content.sheets.language.draft import parse_inline
+from clusterlab.content.tasks.picked_checks import InvalidPick, Pick, write_check
 from clusterlab.jobs import queues
 from clusterlab.labs.caching import disable_caching
+from clusterlab.labs.client_json import decode_json
 from clusterlab.practice.snapshots import Cutoff, take_cutoff
 from simulation.kernel.reasons import Refused
 
@@ -34,6 +38,17 @@ def request_goals(request: HttpRequest, id: str) -> HttpResponse:
     if link is None:
         raise Http404
     return start_listing(request, take_cutoff(link.lab_id))
+
+
+@require_POST
+def describe_goal(request: HttpRequest, id: str) -> HttpResponse:
+    """Return a picked goal as students will read it, or what's wrong with it."""
+    find_class(request, id, INSTRUCTOR, "lab")
+    try:
+        expected = state_goal(write_check(decode_json(request.body, Pick)))
+    except (msgspec.DecodeError, InvalidPick) as problem:
+        return JsonResponse({"error": str(problem)})
+    return JsonResponse({"text": parse_inline(expected)[0]})
 
 
 @login_required

@@ -144,6 +144,12 @@ export interface StaffState extends ClassState, Record<"has_own_labs" | "skippin
   projector: string;
 }
 
+export interface GoalStatus {
+  is_checking: boolean;
+  /** Why the copy didn't meet the goal at its last check. */
+  shortfall: Localized<Text> | null;
+}
+
 interface Member {
   id: number;
   name: string;
@@ -154,6 +160,8 @@ interface Member {
   choice: string;
   help: "" | "looking" | "taken";
   finished: boolean;
+  /** Set while they work toward a hand-out's goal. */
+  goal: GoalStatus | null;
 }
 
 /** What only one student is told. */

@@ -3,6 +3,7 @@
 import { effect, signal } from "@preact/signals";
 import { type VNode, render } from "preact";
 import { localize } from "../../classroom/model/text.ts";
+import { describeGoal } from "../../classroom/parts/goal-status.tsx";
 import { Hand } from "../../classroom/parts/hand.tsx";
 import { Notice, Notices } from "../../classroom/parts/notices.tsx";
 import { Room, SENT_TO_LAB_KEY, secretOf } from "../../classroom/room.ts";
@@ -90,8 +91,20 @@ function ClassNews({ state, you }: { state: ClassState; you: You }): VNode | nul
       </Notice>
     );
   if (state.mode === "together") return <Notice tone="quiet">{t("The class is working together right now.")}</Notice>;
-  if (isCopy) return you.finished ? <Notice>{t("You reached the goal!")}</Notice> : null;
+  if (isCopy) return state.has_goal ? <GoalNews you={you} /> : null;
   return hasClassMovedOn.value ? <Notice>{t("Your class has moved on.")}</Notice> : null;
+}
+
+function GoalNews({ you: { finished, goal } }: { you: You }): VNode {
+  return (
+    <p class="goal-status" role="status" tabIndex={0} data-met={finished || undefined}>
+      {finished ? (
+        <b>{t("You reached the goal!")}</b>
+      ) : (
+        (goal && describeGoal(goal)) || t("Your lab is checked after every change.")
+      )}
+    </p>
+  );
 }
 
 /** A student who was working alone returns when the class regroups. One who is only looking around stays. */

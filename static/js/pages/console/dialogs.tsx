@@ -48,7 +48,7 @@ function HandOutDialog({ desk }: DeskProps): VNode {
   return (
     <Dialog desk={desk} title={t("Start self-paced work")} confirm={t("Start")} onSubmit={start}>
       <HandOutFields
-        goalsUrl={`/class/${desk.data.id}/goals`}
+        classUrl={`/class/${desk.data.id}`}
         hasLesson={Boolean(room.state.lesson)}
         hasCopies={room.state.has_own_labs}
         isPast={Boolean(desk.lab?.store.isPast)}

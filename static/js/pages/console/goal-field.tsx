@@ -1,13 +1,19 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { describePlace } from "../../core/queue-place.ts";
+import { send } from "../../core/requests.ts";
 import { Choice } from "../../ui/field.tsx";
 import { t } from "../../words.js";
 import { PickFields } from "../../workspace/checks/pick-fields.tsx";
 import { type Options, type Pick, isAlreadyMet, kinds, loadOptions, newGoal } from "../../workspace/checks/picks.ts";
+import { pressed } from "../../workspace/text/prose.tsx";
+import type { Text } from "../../workspace/text/sentences.ts";
+import styles from "./dialog.module.css";
+
+const TYPING_PAUSE_MS = 200;
 
 /** The goal of a hand-out. The surrounding form gets it as JSON in the field "goal". */
-export function GoalField({ url, initial }: { url: string; initial?: Pick | null }): VNode {
+export function GoalField({ classUrl, initial }: { classUrl: string; initial?: Pick | null }): VNode {
   const [kind, setKind] = useState(initial?.kind ?? "");
   const [options, setOptions] = useState<Options>();
   const [edited, setEdited] = useState(initial);
@@ -15,7 +21,8 @@ export function GoalField({ url, initial }: { url: string; initial?: Pick | null
   const [place, setPlace] = useState(0);
   useEffect(() => {
     setError("");
-    if (kind && !options) loadOptions(url, setPlace).then(setOptions, ({ message }) => setError(message));
+    if (kind && !options)
+      loadOptions(`${classUrl}/goals`, setPlace).then(setOptions, ({ message }) => setError(message));
   }, [kind]);
   const pick = kind && options ? (edited?.kind === kind ? edited : newGoal(kind, options)) : null;
   const isWaiting = Boolean(kind) && !pick;
@@ -28,6 +35,7 @@ export function GoalField({ url, initial }: { url: string; initial?: Pick | null
         onChange={setKind}
       />
       {pick && <PickFields pick={pick} options={options!} onChange={setEdited} />}
+      {pick && <GoalText url={`${classUrl}/goal-text`} pick={pick} />}
       {pick && isAlreadyMet(pick, options!) && (
         <p class="refusal" role="status">
           {t("The lab already meets this goal, so students would finish without doing anything.")}
@@ -39,5 +47,31 @@ export function GoalField({ url, initial }: { url: string; initial?: Pick | null
         <input type="hidden" name="goal" value={JSON.stringify(pick)} />
       )}
     </>
+  );
+}
+
+/** The server writes both the check and this sentence, so they can't disagree. */
+function GoalText({ url, pick }: { url: string; pick: Pick }): VNode {
+  const [answer, setAnswer] = useState<{ text?: Text; message?: string }>({});
+  useEffect(() => {
+    let isCurrent = true;
+    const show = (received: typeof answer) => isCurrent && setAnswer(received);
+    const timer = setTimeout(() => send<{ text: Text }>(url, pick).then(show, show), TYPING_PAUSE_MS);
+    setAnswer({});
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [JSON.stringify(pick)]);
+  return (
+    <p class={styles.goal} aria-live="polite">
+      {answer.text ? (
+        <>
+          <b>{t("What’s checked:")}</b> {pressed(answer.text)}
+        </>
+      ) : (
+        answer.message
+      )}
+    </p>
   );
 }

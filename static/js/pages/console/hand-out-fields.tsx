@@ -6,7 +6,7 @@ import type { Pick } from "../../workspace/checks/picks.ts";
 import { GoalField } from "./goal-field.tsx";
 
 interface Props {
-  goalsUrl: string;
+  classUrl: string;
   hasLesson: boolean;
   hasCopies: boolean;
   isPast: boolean;
@@ -15,7 +15,7 @@ interface Props {
 }
 
 /** What students do in their own labs. The surrounding form's field "work" is "continue", or else they get a new copy. */
-export function HandOutFields({ goalsUrl, hasLesson, hasCopies, isPast, previous }: Props): VNode {
+export function HandOutFields({ classUrl, hasLesson, hasCopies, isPast, previous }: Props): VNode {
   const [work, setWork] = useState(hasLesson ? "continue" : "copy");
   const option = (value: string, label: string) => (
     <label>
@@ -57,7 +57,7 @@ export function HandOutFields({ goalsUrl, hasLesson, hasCopies, isPast, previous
               placeholder={t("Scale web to five pods, then delete one.")}
             />
           </Field>
-          <GoalField url={goalsUrl} initial={previous?.goal} />
+          <GoalField classUrl={classUrl} initial={previous?.goal} />
         </>
       )}
     </>

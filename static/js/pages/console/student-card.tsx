@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { firstParagraph, hasText } from "../../classroom/model/text.ts";
+import { describeGoal } from "../../classroom/parts/goal-status.tsx";
 import { PostForm } from "../../classroom/parts/post-form.tsx";
 import type { Student } from "../../classroom/types.ts";
 import { Button } from "../../ui/button.tsx";
@@ -66,7 +67,7 @@ function Details({ desk: { room }, student }: Props): VNode {
 
 /** Says that a student is done, or else what went wrong, or else what they did last. */
 function Work(student: Student): VNode {
-  const { near, error, challenge, finished, solved } = student;
+  const { near, error, challenge, finished, solved, goal } = student;
   if (challenge?.result) return <strong>{describePass(challenge.result)}</strong>;
   if (finished)
     return challenge ? (
@@ -82,6 +83,7 @@ function Work(student: Student): VNode {
           ? written(firstParagraph(near.text), near.values, near.step)
           : describeActivity(student)}
       </p>
+      {goal && <p data-goal>{describeGoal(goal)}</p>}
       {error && <samp title={error}>{error}</samp>}
     </>
   );

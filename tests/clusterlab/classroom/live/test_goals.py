@@ -7,6 +7,8 @@ import pytest
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import goals
 from clusterlab.classroom.members import presence
+from clusterlab.classroom.screens.snapshots import take_snapshot
+from clusterlab.content.texts import to_plain_text
 from clusterlab.jobs.limits import LEASE_S
 from tests.support.server.author import run_in_lab
 from tests.support.server.candidate import run_jobs
@@ -14,12 +16,77 @@ from tests.support.server.classroom import Hall, an_instructor
 from tests.support.server.hand_outs import GOAL, work
 
 pytestmark = pytest.mark.django_db(transaction=True)
+SURVIVAL = {"kind": "survives", "app": "pay", "failure": "node"}
 
 
 def finished(hall):
     hall.picture()
     run_jobs("tasks")
     return {row["name"] for row in hall.picture().rows.values() if row["finished"]}
+
+
+def status(hall, name, language="en"):
+    """Return what both the student and the console are told about the goal."""
+    picture, member = hall.picture(), hall.member(name)
+    goal = picture.yous[member]["goal"]
+    assert picture.rows[member]["goal"] == goal
+    return goal and (
+        "checking" if goal["is_checking"] else to_plain_text(goal["shortfall"][language])
+    )
+
+
+def test_both_screens_say_that_a_goal_is_being_checked_and_then_why_it_is_not_met(clock):
+    hall = Hall("cue\n")
+    mina = hall.join("Mina")
+    hall.do("copy", task="", goal=GOAL)
+    work(hall, mina, "kubectl run hello --image=nginx:nope")
+    assert status(hall, "Mina") == "checking"
+    run_jobs("tasks")
+    assert status(hall, "Mina") == "Pods needed: 1. Pods found: 1. Ready: 0."
+    assert "파드" in status(hall, "Mina", "ko")
+
+    clock.advance(limits.GOAL_PERIOD_S + 1)
+    work(hall, mina, "kubectl set image pod/hello hello=nginx:1.27")
+    assert status(hall, "Mina") == "checking"
+    run_jobs("tasks")
+    assert status(hall, "Mina") is None
+
+
+def test_a_student_learns_which_failure_an_app_did_not_survive_while_the_console_is_closed():
+    hall = Hall("cue\n")
+    mina = hall.join("Mina")
+    hall.do("copy", task="", goal=SURVIVAL)
+    work(hall, mina, "kubectl label deployment pay tried=yes")
+    take_snapshot(hall.id, has_wall=False)
+    run_jobs("tasks")
+    assert "The only pay pod was on worker-" in status(hall, "Mina")
+
+
+def test_a_goal_that_was_stored_without_a_text_for_its_finding_is_still_checked():
+    hall = Hall("cue\n")
+    mina = hall.join("Mina")
+    hall.do("copy", task="", goal=GOAL)
+    room = hall.room
+    del room.goal["found"]
+    room.save()
+    work(hall, mina, "kubectl run hello --image=nginx:1.27")
+    assert finished(hall) == {"Mina"}
+
+
+def test_the_instructor_reads_the_goal_that_students_will_get():
+    hall = Hall("cue\n")
+
+    def describe(pick, browser=hall.browser):
+        return browser.post(f"/class/{hall.id}/goal-text", pick, content_type="application/json")
+
+    sentence = to_plain_text(describe(SURVIVAL).json()["text"])
+    assert sentence.startswith("pay and every app with outside traffic survive")
+    assert sentence.endswith("All apps must work before the failure.")
+    hall.do("copy", task="", goal=SURVIVAL)
+    assert to_plain_text(hall.room.goal["text"]["en"][0]) == f"Goal: {sentence}"
+    assert "A field is empty" in describe(SURVIVAL | {"app": ""}).json()["error"]
+    assert "error" in describe([1]).json()
+    assert describe(SURVIVAL, hall.join("Mina")).status_code != 200
 
 
 def test_the_console_counts_who_reached_the_goal_of_the_latest_copy(clock):
@@ -68,7 +135,7 @@ def test_a_copy_is_graded_again_after_its_worker_stopped(clock, monkeypatch):
     hall.do("copy", task="", goal=GOAL)
     work(hall, mina, "kubectl run hello --image=nginx:1.27")
     with monkeypatch.context() as patch, pytest.raises(SystemExit):
-        patch.setattr(goals, "passes", lambda *_: sys.exit())
+        patch.setattr(goals, "find_shortfall", lambda *_: sys.exit())
         finished(hall)
     clock.advance(max(limits.GOAL_PERIOD_S, LEASE_S) + 1)
     assert finished(hall) == {"Mina"}
@@ -79,11 +146,12 @@ def test_a_copy_that_breaks_the_grader_is_only_tried_once(clock, monkeypatch, ca
     mina = hall.join("Mina")
     hall.do("copy", task="", goal=GOAL)
     work(hall, mina, "kubectl run hello --image=nginx:1.27")
-    monkeypatch.setattr(goals, "passes", lambda *_: 1 / 0)
+    monkeypatch.setattr(goals, "find_shortfall", lambda *_: 1 / 0)
     for _ in range(2):
         assert finished(hall) == set()
         clock.advance(limits.GOAL_PERIOD_S + 1)
     assert sum(each.startswith("Could not grade lab") for each in caplog.messages) == 1
+    assert "couldn’t check this lab" in status(hall, "Mina")
 
 
 def test_only_the_instructor_gets_the_goals_for_the_shared_lab():
