@@ -13,6 +13,7 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import TOO_MANY, admit_lab, try_consume, try_consume_as
 from clusterlab.chaos import jobs, limits, storage
 from clusterlab.kubeapi.views import error
+from clusterlab.labs.links import get_link_or_404
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.practice.check_limit import may_run_chaos_test
 from clusterlab.runtime.labs import recordings
@@ -25,18 +26,11 @@ from simulation.kernel.records import Json
 ACCEPTED, NO_CONTENT = 202, 204
 
 
-def _find_link(request: HttpRequest, lab_id: str) -> Link:
-    link = Link.find(lab_id, request.GET.get("k", ""))
-    if link is None:
-        raise Http404
-    return link
-
-
 @never_cache
 @require_http_methods(["GET", "POST", "DELETE"])
 def chaos_test(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Return a lab's tests. POST starts one, and DELETE cancels it. `seen` is the version that the page has."""
-    link = _find_link(request, lab_id)
+    link = get_link_or_404(request, lab_id)
     lab = link.lab_id
     if request.method != "GET" and link.role == Link.VIEWER:
         return error(gettext("This link only lets you watch the lab."), 403)
@@ -78,7 +72,7 @@ def describe(test: storage.ChaosTest | None) -> Json | None:
 @require_safe
 def recording(request: HttpRequest, lab_id: str, id: str, number: int) -> HttpResponse:
     """Return what happened during a failure, or 202 while a worker records it."""
-    test = storage.load(_find_link(request, lab_id).lab_id).find(id)
+    test = storage.load(get_link_or_404(request, lab_id).lab_id).find(id)
     if test is None or number >= len(test.results) or test.results[number].why_not_tested:
         raise Http404
     if content := recordings.load(jobs.recording_name(id, number)):
@@ -93,7 +87,7 @@ def recording(request: HttpRequest, lab_id: str, id: str, number: int) -> HttpRe
 @require_POST
 def what_if(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Open a new, paused lab at the lab time `at`."""
-    link, at = _find_link(request, lab_id), request.POST.get("at", "")
+    link, at = get_link_or_404(request, lab_id), request.POST.get("at", "")
 
     def refuse(text: str, status: int) -> HttpResponse:
         return render(request, "what_if_refused.html", {"text": text}, status=status)

@@ -4,7 +4,7 @@ from typing import Annotated, Literal
 
 import msgspec
 from django.conf import settings
-from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils.translation import gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
@@ -14,6 +14,7 @@ from clusterlab.classroom.live import lab_control
 from clusterlab.classroom.views.present import may_rewrite_history
 from clusterlab.content.tasks.registry import listed_tasks
 from clusterlab.labs.client_json import decode_json
+from clusterlab.labs.links import get_link_or_404
 from clusterlab.outages import jobs, limits
 from clusterlab.outages.results import refuse, respond
 from clusterlab.outages.tickets import Ticket, read_ticket
@@ -45,18 +46,11 @@ class Move(msgspec.Struct):
     at: Moment = None
 
 
-def _find_link(request: HttpRequest, lab_id: str) -> Link:
-    link = Link.find(lab_id, request.GET.get("k", ""))
-    if link is None:
-        raise Http404
-    return link
-
-
 @never_cache
 @require_POST
 def why(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Return the steps that led to a caption's subject. There are none if it has no story."""
-    link = _find_link(request, lab_id)
+    link = get_link_or_404(request, lab_id)
     try:
         question = decode_json(request.body, Question)
     except msgspec.DecodeError as problem:
@@ -68,7 +62,7 @@ def why(request: HttpRequest, lab_id: str) -> HttpResponse:
 @require_POST
 def rematch(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Plan a rematch, go back to before its failure, judge a try, or return to the first try."""
-    link = _find_link(request, lab_id)
+    link = get_link_or_404(request, lab_id)
     if not may_rewrite_history(link):
         return refuse(gettext("You can only repeat a failure in your own free lab."), 403)
     try:

@@ -2,7 +2,7 @@
 
 from django.conf import settings
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 from django.views.decorators.http import require_POST
@@ -13,19 +13,13 @@ from clusterlab.classroom.library.demos import demo_sheet
 from clusterlab.classroom.live import journal_lines, lab_control
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.views.teach import explain_refusal
+from clusterlab.labs.links import get_link_or_404
 from clusterlab.lessons.models import Run
 from clusterlab.runtime import pacer
 from clusterlab.runtime.labs import lifecycle, what_if
 from clusterlab.runtime.models import Link
 from simulation.kernel.reasons import Refused
 from simulation.scenarios import catalogue
-
-
-def _find_link(request: HttpRequest, lab_id: str) -> Link:
-    link = Link.find(lab_id, request.GET.get("k", ""))
-    if link is None:
-        raise Http404
-    return link
 
 
 def _refuse(text: str, status: int) -> HttpResponse:
@@ -56,7 +50,7 @@ def undo(request: HttpRequest, lab_id: str) -> HttpResponse:
 
     Return the ID of the current lab. If that's no longer `lab_id`, the request is a repeat, and undoes nothing.
     """
-    link = _find_link(request, lab_id)
+    link = get_link_or_404(request, lab_id)
     pace = pacer.load_pace(link.lab.pace)
     if not may_rewrite_history(link):
         return _refuse(gettext("You can only undo actions in your own free lab."), 403)
@@ -81,7 +75,7 @@ def undo(request: HttpRequest, lab_id: str) -> HttpResponse:
 @require_POST
 def invite(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Start a demo class on a copy of a lab, and return the address of its console."""
-    link = _find_link(request, lab_id)
+    link = get_link_or_404(request, lab_id)
     if link.role == Link.VIEWER:
         return _refuse(gettext("This link only lets you watch the lab."), 403)
     account = request.user
