@@ -18,7 +18,7 @@ from simulation.kube.network.service_colors import assign_lanes, is_system_servi
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import ContainerStatus, Pod
 from simulation.kube.objects.service import Ingress, IngressBackend, Service
-from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, StatefulSet
+from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
 from simulation.kube.rules.ingress_class import CLASS_ANNOTATION
 from simulation.kube.rules.names import HASH_LABEL, SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition, is_finished, is_ready
@@ -26,6 +26,7 @@ from simulation.kube.rules.zones import POOL_LABEL
 from simulation.kube.scheduler.binding import other_scheduler
 from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.store.indexes import PODS_BY_NODE, REPLICA_SETS_BY_OWNER, SLICES_BY_SERVICE
+from simulation.kube.store.owners import workload_of
 from simulation.kube.store.view import View
 from simulation.kube.world import World
 from simulation.lab.countdowns import is_monitoring_nodes, next_eviction_at, not_ready_at
@@ -130,17 +131,8 @@ def leader_rows(world: World) -> Rows:
 
 def owner_of(world: World, pod: Pod) -> str:
     """Return the workload a pod belongs to: "namespace/Deployment/name"."""
-    namespace = pod.metadata.namespace
-    owner = next((each for each in pod.metadata.owner_references if each.controller), None)
-    if owner is None:
-        return ""
-    if owner.kind == "ReplicaSet":
-        found = world.store.get(ReplicaSet, f"{namespace}/{owner.name}")
-        above = found.metadata.owner_references if found is not None else ()
-        top = next((each for each in above if each.controller), None)
-        if top is not None:
-            return f"{namespace}/{top.kind}/{top.name}"
-    return f"{namespace}/{owner.kind}/{owner.name}"
+    owner = workload_of(world.store, pod)
+    return f"{pod.metadata.namespace}/{owner.kind}/{owner.name}" if owner else ""
 
 
 def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) -> Row:

@@ -8,9 +8,9 @@ from simulation.kube.limits import OUTAGE_STEPS_MAX, OUTAGES_KEPT_MAX, PERIODS_K
 from simulation.kube.network.obstacles import INGRESS, RETRIED
 from simulation.kube.network.traffic.failures import FELT, LOADS
 from simulation.kube.objects.node import Node
-from simulation.kube.objects.pod import Pod
-from simulation.kube.objects.workload import Deployment, ReplicaSet, StatefulSet
+from simulation.kube.objects.workload import Deployment, StatefulSet
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.store.owners import workload_of
 from simulation.kube.store.store import Store
 from simulation.machines.machine import BOOTING, WORKER
 
@@ -187,17 +187,12 @@ def _add_action(cluster: FaultsCluster, outage: Outage, cause: int) -> None:
 
 
 def _ready_counts(store: Store, node: str) -> dict[str, int]:
-    pods = lost_nodes.movable_pods(store, node)
-    keys = [_workload_key(store, e) for e in pods if e.metadata.namespace not in SYSTEM_NAMESPACES]
+    keys = [
+        f"{owner.kind}/{pod.metadata.namespace}/{owner.name}"
+        for pod in lost_nodes.movable_pods(store, node)
+        if pod.metadata.namespace not in SYSTEM_NAMESPACES and (owner := workload_of(store, pod))
+    ]
     return {key: each.status.ready_replicas for key in keys if (each := _get_workload(store, key))}
-
-
-def _workload_key(store: Store, pod: Pod) -> str:
-    namespace, owners = pod.metadata.namespace, pod.metadata.owner_references
-    if owners and owners[0].kind == "ReplicaSet":
-        replica_set = store.get(ReplicaSet, f"{namespace}/{owners[0].name}")
-        owners = replica_set.metadata.owner_references if replica_set is not None else ()
-    return f"{owners[0].kind}/{namespace}/{owners[0].name}" if owners else ""
 
 
 def _get_workload(store: Store, key: str) -> Deployment | StatefulSet | None:
