@@ -140,8 +140,10 @@ def _follow(world: World, news: DirtySet, change: Change) -> None:
         )
         if before != after:
             # The workload of its pods is another one now.
-            owned = world.store.by(PODS_BY_OWNER, change.either.metadata.uid)
-            news.pods |= dict.fromkeys(key for key, _ in owned)
+            for key, owned in world.store.by(PODS_BY_OWNER, change.either.metadata.uid):
+                news.pods[key] = None
+                if owned.spec.node_name:
+                    news.nodes[owned.spec.node_name] = None
 
 
 def _follow_load(world: World, news: DirtySet, before: dict[str, int]) -> None:

@@ -10,7 +10,6 @@ from simulation.kube.rules import taints
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.rules.zones import NEVER, zone_of
-from simulation.kube.store.store import Change
 from simulation.kube.world import World
 from simulation.lab.countdowns import is_monitoring_nodes
 from simulation.machines.machine import BOOTING
@@ -27,8 +26,7 @@ class LostTable:
 
     def read(self, world: World, news: DirtySet, faults: dict[str, str], nodes: Rows) -> Rows:
         """Return a row for each fault. `nodes` is the node table, which has the controllers' timers."""
-        # A pod moves to another workload when its ReplicaSet is orphaned, adopted or deleted.
-        if news.is_all or (faults and any(map(_changes_owner, news.changes))):
+        if news.is_all:
             self._known = {}
         self._known = {
             name: self._known[name]
@@ -56,13 +54,6 @@ class LostTable:
                 due = None
             rows[name] = row | {"due": due, "stalled": stalled}
         return rows
-
-
-def _changes_owner(change: Change) -> bool:
-    old, new = change.old, change.new
-    return change.kind == "ReplicaSet" and (
-        old is None or new is None or old.metadata.owner_references != new.metadata.owner_references
-    )
 
 
 def _find_strays(world: World, name: str) -> dict[str, str]:

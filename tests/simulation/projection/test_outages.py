@@ -165,3 +165,13 @@ def test_a_controller_manager_that_cannot_reach_the_etcd_leader_is_replaced():
 
     assert lab.world.controller_manager() not in ("", holder)
     assert tables(lab)["lost"]["worker-3"]["phase"] == "waiting"
+
+
+def test_a_lost_nodes_pods_stop_naming_the_deployment_that_orphaned_them():
+    lab = after("power-off worker-3", "wait 70s")
+    folder = FrameFolder(lab)
+    assert "default/Deployment/pay" in folder.snapshot()["lost"]["worker-3"]["tolerations"]
+
+    Runner(lab).run(["kubectl delete deployment pay --cascade=orphan"])
+
+    assert "default/Deployment/pay" not in folder.snapshot()["lost"]["worker-3"]["tolerations"]
