@@ -25,6 +25,10 @@ SENTENCES = {
     "chaos-cell-not-tested": "not tested",
     "chaos-seconds": "{seconds} s",
     "chaos-minutes": "{minutes} min {seconds} s",
+    # The wording of a cause whose total is two
+    "chaos-one-node-both": "Both `{app}` pods were on `{node}`, so they failed together.",
+    "chaos-one-zone-app-both": "Both `{app}` pods were in the same zone, on `{nodes}`, so they failed together.",
+    "chaos-quorum-small-both": "`{app}` needs both of its members for a quorum, so it stopped working with {live} left.",
     # Causes
     "chaos-bare-pod": "`{app}` is a bare pod, so no controller replaced it.",
     "chaos-only-pod": "The only `{app}` pod was on `{node}`, so there was no other replica to take over.",

@@ -26,6 +26,7 @@ from simulation.kernel.units import SECOND, Duration
 from simulation.lab.catalogs import CATALOG, REASONS
 
 PENDING, ACCEPTED = "pending", "accepted"
+BOTH = 2
 
 
 def _outcome(plan: Plan, result: Result) -> str:
@@ -48,6 +49,8 @@ class Wording:
         """Return one sentence."""
         catalog = SENTENCES if said.key in SENTENCES else REASONS
         template = (CATALOG if isinstance(said, Message) else catalog)[said.key]
+        if said.params.get("total") == BOTH:
+            template = SENTENCES.get(f"{said.key}-both", template)
         params = {
             name: self.sentence(value) if isinstance(value, Message) else value
             for name, value in said.params.items()
