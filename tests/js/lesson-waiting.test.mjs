@@ -28,7 +28,7 @@ test("a wait that the learner has to start says so", () => {
 });
 
 test("a wait only offers a hint if its author wrote one", () => {
-  const help = (...hints) => StepHelp({ player: { run: { state: { phase: "run" }, phase: { hints } } } });
+  const help = (...hints) => StepHelp({ player: { progress: {}, run: { state: { phase: "run" }, phase: { hints } } } });
 
   assert.equal(help(), null);
   assert.match(JSON.stringify(help([["text", "Watch the timer."]])), /Hint/);

@@ -17,7 +17,7 @@ async function startTest(context, results, played, { isMotionReduced = false, re
   Object.assign(globalThis, { matchMedia: () => ({ matches: isMotionReduced }), fetch: async () => ({ json: async () => recording }) });
   const checks = Object.entries(results).map(([id, passed]) => ({ id, passed }));
   const challenge = { tests: 0, checks, played, staged: played, graded, passed: checks.every(({ passed }) => passed), final_scene: "a" };
-  const playback = new Playback({ challenge, run: { state: {}, phase: { slowdown } }, act: async () => ({}), waitForJob: () => job.then(() => (challenge.tests += 1)) });
+  const playback = new Playback({ challenge, run: { state: {}, phase: { slowdown } }, act: async () => ({}), requests: { waitForJob: () => job.then(() => (challenge.tests += 1)) } });
   playback.test();
   await flushPromises();
   const describe = () => `${playback.check}: ${checks.filter(({ id }) => !playback.isTesting || playback.passed.includes(id)).map(({ id }) => id).join(" ")}`;
@@ -130,7 +130,7 @@ function reload(context, passed, { hasCurrentTest = true, recording = RECORDING 
   fakeBrowser(context);
   Object.assign(globalThis, { matchMedia: () => ({ matches: false }), fetch: async () => ({ json: async () => recording }) });
   const challenge = { checks: [{ id: "a", passed: true }, { id: "b", passed }], passed, final_scene: "a" };
-  return new Playback({ challenge, hasCurrentTest, run: { state: {} }, waitForJob: async () => {} });
+  return new Playback({ challenge, hasCurrentTest, run: { state: {} }, requests: { waitForJob: async () => {} } });
 }
 
 for (const [name, passed, options, shown] of [

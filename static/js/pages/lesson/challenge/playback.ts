@@ -53,7 +53,7 @@ export class Playback {
     if (!(await player.act("test", {}, () => this.#prepareTest()))) return this.close();
     const turn = this.#turn;
     if (!this.isTesting) return;
-    const job = player.waitForJob();
+    const job = player.requests.waitForJob();
     for (const { id } of checks.filter((each) => !each.is_shared)) {
       const graded = await this.#waitForGrade(id, tests, job);
       const recording = graded?.is_played && !(isSkipped && graded.passed) && (await this.#fetch(id));
@@ -76,7 +76,7 @@ export class Playback {
     const { player } = this;
     if (!player.challenge || this.isTesting || this.check || (player.isPhone && player.dock.shown)) return;
     const turn = this.#turn;
-    await player.waitForJob();
+    await player.requests.waitForJob();
     if (turn !== this.#turn || !player.hasCurrentTest) return;
     await this.#showVerdict(player.challenge);
   }
@@ -136,7 +136,7 @@ export class Playback {
     this.close();
     this.check = check;
     await player.act("watch", { check });
-    await player.waitForJob();
+    await player.requests.waitForJob();
     const recording = await this.#fetch(check);
     if (this.check !== check || this.replay) return;
     if (recording) return void this.#show(check, recording);

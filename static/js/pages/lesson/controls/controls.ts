@@ -165,7 +165,7 @@ export class Controls {
       line.replace(/\{item\}|\{value\}/g, (name) => fields[name]),
     );
     const note = [control.label.replace("{item}", "").trim(), item, option?.label ?? value].filter(Boolean).join(" · ");
-    await player.waitForLab();
+    await player.requests.waitForLab();
     const terminal = await dock.loadTerminal();
     if (step !== run.state.step || !this.areEnabled)
       return say(t("The lesson moved on first, so this wasn’t applied: {action}", { action: note }));

@@ -52,10 +52,10 @@ export function Credit(): ComponentChildren {
 }
 
 /** Check the credit after a graded task. The notice stays through the next step, because a task may end its own. */
-export function TaskCredit({ player: { run, isDoing, isReading } }: { player: Player }): ComponentChildren {
+export function TaskCredit({ player: { run, isDoing, progress } }: { player: Player }): ComponentChildren {
   const latest = useRef(NaN);
   const { number, done } = run.state;
-  const isSolving = (isDoing || isReading) && needsSolving(run);
+  const isSolving = (isDoing || progress.isReading) && needsSolving(run);
   if (isSolving) latest.current = number;
   return !isSolving && !done && [latest.current, latest.current + 1].includes(number) && <Credit />;
 }

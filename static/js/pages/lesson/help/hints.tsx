@@ -17,8 +17,8 @@ const PATIENCE_MS = 10_000;
 export const hintsSeen = ({ state, place }: Run): number => Math.min(state.hints[place] ?? 0, 2);
 
 /** Return whether the learner is in a task or a wait, which they can reset or skip. */
-export const hasHelp = ({ run: { state }, isReading }: Player): boolean =>
-  ["do", "run"].includes(state.phase) && !state.done && !state.waits && !isReading;
+export const hasHelp = ({ run: { state }, progress }: Player): boolean =>
+  ["do", "run"].includes(state.phase) && !state.done && !state.waits && !progress.isReading;
 
 export const isSkipping = (player: Player): boolean =>
   player.run.state.skipping && isWithin(player.helpedAt, PATIENCE_MS);

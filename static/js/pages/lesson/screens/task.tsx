@@ -20,14 +20,14 @@ export function task(player: Player): VNode {
   // While a slow command runs, the wait that follows says what it's doing.
   const meanwhile = phase.terminal && dock.isRunning && step.run?.waiting?.[0];
   const text = paragraphs(phase.text, state);
-  if (player.isReading) {
+  if (player.progress.isReading) {
     return (
       <>
         {text}
         <div class="more" ref={reveal} data-reading>
           {verdictCard("correct", t("That’s it"), <p>{t("Look at the result, and continue when you’re ready.")}</p>)}
         </div>
-        {mainButton(t("Continue"), () => player.finishReading())}
+        {mainButton(t("Continue"), () => player.progress.finishReading())}
       </>
     );
   }

@@ -47,7 +47,7 @@ export class LabGate {
     if (this.#blocked.has(session)) return;
     this.#blocked.add(session);
     // Undo is a way out of a blocked command.
-    this.player.noteChange();
+    this.player.progress.noteChange();
     // A task that only reads has a paused lab, in which a write would wait forever.
     if (isLooking && lab.store.pace?.paused)
       lab.order({ pace: { until: Math.round(lab.store.liveNow()) + WRITE_MS } }).catch(report);

@@ -44,7 +44,7 @@ export class LessonTools extends Tools {
       taskFiles: () => taskFiles(player),
       autosaves: () => Boolean(player.challenge),
       maySave: () => this.gate.mayChange,
-      ready: () => player.waitForLab(),
+      ready: () => player.requests.waitForLab(),
       order: (command, id) => this.gate.order(command, id),
       blocked: (...report) => this.gate.noteBlocked(...report),
       suggest: (line) => player.coach.completions(line),
@@ -136,7 +136,7 @@ export class LessonTools extends Tools {
     // A change that was tapped together leads to the next part, or shows its result at full size.
     if (player.isPhone && !hasFailed && !isTyped && !player.isLooking && CHANGES.test(line) && build.parts.length)
       this.show(hasNext ? "builder" : "");
-    player.ran({ line, hasFailed, isControl, ...output }, isTyped);
+    player.progress.ran({ line, hasFailed, isControl, ...output }, isTyped);
   }
 
   introduce(...ids: string[]): void {
