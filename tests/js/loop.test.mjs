@@ -1,0 +1,44 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { fakeBrowser } from "./fake-browser.mjs";
+
+globalThis.matchMedia = () => ({ matches: false });
+const { InputQueue } = await import("../../static/js/core/input-queue.ts");
+const { Loop } = await import("../../static/js/workspace/loop/loop.ts");
+
+/** Press Why? on a caption, with the server's response, and return what the page did. */
+async function pressWhy(context, caption, response) {
+  const done = [];
+  fakeBrowser(context);
+  const notice = Object.defineProperty({}, "textContent", { set(text) { if (text) done.push(text); } });
+  Object.assign(globalThis.document, { cookie: "", body: { dataset: { ws: "/ws/lab/a?k=b" } }, querySelector: () => ({}), getElementById: () => notice });
+  context.mock.method(globalThis, "fetch", async (url, { body }) => {
+    done.push(`asks about ${JSON.parse(body).about}`);
+    return { ok: true, status: 200, json: async () => response };
+  });
+  const lab = { inputs: new InputQueue(), store: { past: { at: null }, table: () => ({}) } };
+  const loop = new Loop({ lab, actions: { explainCaption: () => done.push("opens the causes") } });
+  const wait = context.mock.method(loop, "wait");
+
+  loop.actionsFor(caption)[0].onClick();
+  await wait.mock.calls[0].result;
+
+  assert.equal(loop.narrator, null);
+  assert.equal(loop.actionsFor(caption)[0].isBusy, false);
+  return done;
+}
+
+test("Why? opens the chain of causes for a caption without a subject", async (context) => {
+  assert.deepEqual(await pressWhy(context, { level: "bad" }), ["opens the causes"]);
+});
+
+test("Why? opens the chain of causes when the subject has no story", async (context) => {
+  assert.deepEqual(await pressWhy(context, { about: "outage" }, { steps: [] }), ["asks about outage", "opens the causes"]);
+});
+
+test("Why? reports a refusal, and still opens the chain of causes", async (context) => {
+  const done = await pressWhy(context, { about: "outage" }, { error: "Too busy." });
+
+  assert.deepEqual(done, ["asks about outage", "Too busy.", "opens the causes"]);
+});
