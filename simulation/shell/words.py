@@ -13,12 +13,16 @@ ANSI = re.compile(r"((?:[^'\\]|\\.)*)'", re.S)
 OPERATOR = re.compile(r":?[-+=?]|##?|%%?|//?|:|\^\^?|,,?")
 WITHIN = re.compile(r"`|\$[(0-9#?@*]|\$\{\w*[^\w}]")
 """What a sum cannot make out by itself: outputs, arguments, lists."""
-ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "e": "\x1b", "0": "\0"}
+ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "e": "\x1b"}
 
 
 def unescape(text: str) -> str:
-    r"""Replace backslash escapes such as \n and \t with their characters."""
-    return re.sub(r"\\(.)", lambda found: ESCAPES.get(found[1], found[1]), text, flags=re.S)
+    r"""Replace backslash escapes such as \n, \t and \033 with their characters."""
+
+    def character(found: re.Match[str]) -> str:
+        return chr(int(found[1], 8)) if found[1] else ESCAPES.get(found[2], found[2])
+
+    return re.sub(r"\\(?:(0[0-7]{0,2})|(.))", character, text, flags=re.S)
 
 
 def literal_text(word: Word) -> str:

@@ -31,6 +31,7 @@ LOOP = "for i in 1 2 3; do kubectl create cm c$i --from-literal=n=$i; sleep 1; d
         ("false; echo $?", "1\n"),
         ("x=$(false); echo $?; false; x=1; echo $?", "1\n0\n"),
         ("kubectl get ns nope 2>/dev/null; echo $?", "1\n"),
+        (r"printf '\033[1ma\011b\n'", "\x1b[1ma\tb\n"),
         ("comm -13 <(printf 'a\nb\n') <(printf 'b\nc\n')", "c\n"),
         ("diff -y -W 24 <(printf 'a\nb\n') <(printf 'a\nc\n')", "a\t\ta\nb\t   |\tc\n"),
         ("mkdir -p d/e; echo 1 > d/a.txt; echo 2 > d/e/b.txt; find d -name '*.txt' -exec cat {} \\;", "1\n2\n"),
