@@ -20,8 +20,9 @@ valid:
   # Running in the foreground also starts the container.
   build-once-run-anywhere/serve:
     - docker -c server run --name shop -p 8080:8080 shop.local/shop:1
-  # Running in the foreground also starts the container.
+  # Running in the foreground also starts the container, and `run` pulls an image that the server lacks.
   build-once-run-anywhere/swap:
+    - docker pull shop.local/shop:2
     - docker -c server run --name shop -p 8080:8080 shop.local/shop:2
   # Running in the foreground also starts the container.
   build-once-run-anywhere/lose:
@@ -89,6 +90,9 @@ valid:
   # The output includes the cart pod.
   set-requests-and-limits/request:
     - kubectl top pods
+  # The strategy only matters if cart is scaled up first.
+  set-requests-and-limits/crowd:
+    - kubectl patch deploy web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":"100%"}}}}'
   # The task doesn't name the quota.
   set-requests-and-limits/quota:
     - kubectl create quota shops --hard=requests.cpu=3
