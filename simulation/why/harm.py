@@ -53,7 +53,9 @@ def _tell_ending(scene: Scene) -> Line | None:
             if f"overloaded {survey.service}" in scene.tables.get("harm", {}):
                 cause = say("overloaded", app=short_name(survey.service))
             return Line([say("still-failing"), cause], [*light, *hurt_parts(scene)], command)
-        return Line(problems[:1], [*scene.app_parts, "queue"], command) if problems else None
+        is_waiting = any(each["unfit"] for each in scene.tables.get("pod", {}).values())
+        light = [*scene.app_parts, "queue"] if is_waiting else scene.app_parts
+        return Line(problems[:1], light, command) if problems else None
     count, time = sum(outage.failed.values()) // PARTS, outage.end - survey.action.at
     if not count:
         was_tested = scene.tables.get("route") and survey.first("pod-evicted")
