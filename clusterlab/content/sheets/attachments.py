@@ -2,7 +2,9 @@
 
 import re
 from collections.abc import Mapping
+from pathlib import Path
 
+from clusterlab.content.files import find_files
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets.language.files import defined_name, names_in
 from clusterlab.content.sheets.language.lines import exact_headers, read_lines
@@ -11,6 +13,11 @@ from clusterlab.content.sheets.writer import write_file
 
 REDIRECT = re.compile(r"(?:(?<!>)>|\btee)\s*(?:\./)?([^\s>|;&]+)")
 """Finds the files that a command creates in the lab."""
+
+
+def find_manifests(folder: Path) -> list[Path]:
+    """Return the files that a sheet in a folder can use."""
+    return [*find_files(folder, "*.yaml"), *find_files(folder, "*.yml")]
 
 
 def used_manifests(text: str, manifests: Mapping[str, str]) -> dict[str, str]:

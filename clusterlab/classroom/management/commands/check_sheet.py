@@ -6,9 +6,10 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
-from clusterlab.content.files import find_files, read_text_file
+from clusterlab.content.files import read_text_file
 from clusterlab.content.problems import InvalidContent
 from clusterlab.content.sheets import checker
+from clusterlab.content.sheets.attachments import find_manifests
 from simulation.scenarios.encodings import escape_unencodable_output
 
 
@@ -27,7 +28,7 @@ class Command(BaseCommand):
         escape_unencodable_output()
         count = 0
         for path in options["file"]:
-            manifests = {each.name: _read(each) for each in find_files(path.parent, "*.yaml")}
+            manifests = {each.name: _read(each) for each in find_manifests(path.parent)}
             for _, line, text, severity in checker.check(_read(path), manifests):
                 self.stdout.write(f"{path}:{line}: {severity}: {text}")
                 count += 1
