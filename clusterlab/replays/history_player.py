@@ -15,7 +15,7 @@ from clusterlab.runtime.storage.lab_cache import new_lab
 from clusterlab.runtime.storage.read_lines import ReadLine, is_read_only
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
-from simulation.kernel.units import Instant
+from simulation.kernel.units import SECOND, Instant
 from simulation.lab import commands, queries
 from simulation.lab.commands.api import ApiCall
 from simulation.lab.commands.files import SaveFile
@@ -31,6 +31,9 @@ from simulation.scenarios.story_format import format_reason
 
 TYPO = re.compile(r"command not found|unknown (command|flag|shorthand)|have a resource type")
 """A line with one of these errors is left out. Other errors may be the point of a demo."""
+SCALE = re.compile(r"kubectl scale ([\w./= -]+) --replicas=\d+")
+SCALING, CLICK_GAP = "scale ", 15 * SECOND
+"""Clicks on one workload's + and − are one action while they follow each other this closely."""
 
 
 class HistoryPlayer:
@@ -104,7 +107,10 @@ class HistoryPlayer:
         line, action = _describe(entry)
         self._inspect(command.text or "" if isinstance(command, SaveFile) else line)
         if line:
-            recorder.begin(line, joins=_joins(entry, action, self._latest_action))
+            joins = _joins(entry, action, self._latest_action)
+            if joins and action.startswith(SCALING):
+                recorder.retract()
+            recorder.begin(line, joins=joins)
             self._latest_action = action, entry.at
         outcome = recorder.lab.submit(command, entry.command_id, entry.actor)
         if line and isinstance(outcome, RefusedCommand):
@@ -162,6 +168,8 @@ def _answer(lab: Lab, read: ReadLine) -> Json | None:
 
 def _joins(entry: JournalEntry, action: str, latest: tuple[str, Instant]) -> bool:
     gap = BURST_GAP if entry.command["do"] == "api" else ONE_ACTION
+    if action.startswith(SCALING):
+        gap = CLICK_GAP
     return bool(action == latest[0] and entry.at - latest[1] < gap)
 
 
@@ -181,7 +189,7 @@ def _describe(entry: JournalEntry) -> tuple[str, str]:
     command, verb = commands.parse(entry.command), entry.command["do"]
     if isinstance(command, Kubectl):
         line = typed_line(command.argv)
-        return line, line.partition("--replicas=")[0]
+        return line, SCALING + scale[1] if (scale := SCALE.fullmatch(line)) else line
     if isinstance(command, ApiCall):
         request = command.request
         line = request.command or request.client or request.path

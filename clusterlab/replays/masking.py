@@ -54,7 +54,7 @@ class Masker:
         self._ordinary = words | self._common
 
     def mask_chapter(self, chapter: Chapter) -> None:
-        """Mask a chapter's commands, output, caption and frames."""
+        """Mask a chapter's commands, output, caption, frames and steps."""
         lines = [line for _, line in chapter.commands]
         chapter.commands = [
             (at, shorten(mask_command(self._mask_text(line, _is_public(line)))))
@@ -69,6 +69,11 @@ class Masker:
         chapter.output = [*zip(times, mask_manifest(output).split("\n"), strict=False)]
         chapter.caption = {key: self._mask_text(text) for key, text in chapter.caption.items()}
         chapter.frames = [(at, self._mask_frame(delta)) for at, delta in chapter.frames]
+        for step in chapter.steps:
+            step.sentences = self._mask_json(step.sentences, is_text=True)
+            step.light, step.election, step.evidence = self._mask_json(
+                [step.light, step.election, step.evidence]
+            )
 
     def _find(self, text: str) -> list[str]:
         self._meter.spend(len(self._values) * (100 + len(text)) // 1_000)

@@ -5,14 +5,14 @@ import gzip
 import hashlib
 import re
 from collections.abc import Collection
-from functools import cache
+from functools import cache, partial
 from html import escape
 from typing import NamedTuple
 
 import msgspec
 from django.conf import settings
 from django.template.loader import render_to_string
-from django.utils.translation import gettext
+from django.utils.translation import gettext, override
 
 from clusterlab.content.sheets.cues import localize
 from clusterlab.labs.translations import build_catalog
@@ -22,6 +22,7 @@ from clusterlab.replays.secret_values import find_entries
 from simulation.replay import limits
 from simulation.replay.format import Replay
 from simulation.replay.recorder import ReplayRecorder, TooLong
+from simulation.replay.stories import add_stories
 
 BUILT = settings.BASE_DIR / "static" / "vendor"
 FONT_FACE = re.compile(r'@font-face{font-family:([^;]+);[^}]*?url\("(.+?)"\)[^}]*?range:([^}]+)}')
@@ -57,21 +58,38 @@ class Page(NamedTuple):
 def finish(
     recorder: ReplayRecorder, keys: Collection[str] = (), is_partial: bool = False
 ) -> Content:
-    """End a recording, mask its Secrets and some lab keys, and compress it."""
-    recorder.end_chapter()
+    """End a recording, add the steps of Why?, mask its Secrets and some lab keys, and compress it."""
+    recorder.end_lab()
     chapters, meter = recorder.chapters, recorder.meter
+    translators = {language: partial(_translate, language) for language, _ in settings.LANGUAGES}
+    add_stories(chapters, recorder.actions, translators)
     lines = (line for each in chapters for _, line in each.commands)
     masker = Masker(find_entries(recorder.secrets, meter, lines), keys, chapters, meter)
     for chapter in chapters:
         masker.mask_chapter(chapter)
+    return compress(Replay(chapters, is_partial))
+
+
+def _translate(language: str, text: str) -> str:
+    with override(language):
+        return str(gettext(text))
+
+
+def compress(replay: Replay) -> Content:
+    """Return a replay as it's stored."""
+    chapters, characters = replay.chapters, {}
     shared = set(msgspec.json.encode([(e.frames, e.commands, e.output) for e in chapters]).decode())
-    texts = [each.caption for each in chapters]
-    characters = {
-        language: "".join(sorted(shared.union(*(localize(each, language) for each in texts))))
-        for language, _ in settings.LANGUAGES
-    }
-    data = msgspec.json.encode(Replay(chapters, is_partial))
-    return Content(gzip.compress(data, mtime=0), characters)
+    for language, _ in settings.LANGUAGES:
+        texts = [localize(each.caption, language) for each in chapters]
+        texts += ["".join(step.sentences[language]) for each in chapters for step in each.steps]
+        characters[language] = "".join(sorted(shared.union(*texts)))
+    return Content(gzip.compress(msgspec.json.encode(replay), compresslevel=6, mtime=0), characters)
+
+
+def unpack(stored: bytes) -> Replay:
+    """Return the replay in a stored Content."""
+    data = gzip.decompress(msgspec.msgpack.decode(stored, type=Content).data)
+    return msgspec.json.decode(data, type=Replay)
 
 
 def name_limit(problem: Exception) -> str:
@@ -122,7 +140,8 @@ def pack(content: Content, title: str, language: str, try_url: str = "") -> Page
         "notices": escape(player.notices, quote=False),
         "try_url": try_url,
     }
-    return Page(render_to_string("replays/player.html", context), policy)
+    with override(language):
+        return Page(render_to_string("replays/player.html", context), policy)
 
 
 @cache

@@ -1,4 +1,4 @@
-"""Ready-made replays: the scripts in scripts/, which are recorded when someone first opens them."""
+"""Ready-made replays: the scripts in scripts/, which are recorded in the background."""
 
 import hashlib
 from functools import cache
@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from simulation.lab.genesis import ENGINE
+from simulation.replay.comments import read_comment
 from simulation.replay.format import VERSION, Localized
-from simulation.replay.script import read_comment
 from simulation.scenarios.script import Script, parse_script
 
 FOLDER = Path(__file__).parent / "scripts"

@@ -1,10 +1,11 @@
 """Records a cue sheet. A cue's `show` text becomes its caption, and speaker notes and questions are left out."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from clusterlab.content.sheets import attachments, headers
 from clusterlab.content.sheets.checks.played_lab import PlayedLab
 from clusterlab.content.sheets.checks.playing import SheetPlayer
+from clusterlab.content.sheets.checks.reading import find_warnings
 from clusterlab.content.sheets.cues import Cue
 from clusterlab.content.sheets.language.draft import Draft
 from clusterlab.content.sheets.language.parser import read_draft
@@ -16,7 +17,12 @@ from simulation.replay.recorder import ReplayRecorder, check_length
 from simulation.scenarios.script import ScriptError, is_wait
 
 
-def record_sheet(recorder: ReplayRecorder, text: str, manifests: Mapping[str, str]) -> Localized:
+def record_sheet(
+    recorder: ReplayRecorder,
+    text: str,
+    manifests: Mapping[str, str],
+    warn: Callable[[int, str], None],
+) -> Localized:
     """Play a cue sheet into a recorder, and return its title. Raise ScriptError for its first mistake."""
     text = headers.normalize(text)
     draft = read_draft(text, attachments.used_manifests(text, manifests))
@@ -25,7 +31,10 @@ def record_sheet(recorder: ReplayRecorder, text: str, manifests: Mapping[str, st
     shown = (part for cue in draft.sheet.cues if cue.output != "hide" for part in cue.parts)
     check_length(1 + sum(not is_wait(line) for part in shown for line in part.scene.lines), 0)
     player = _RecordingPlayer(draft, recorder)
-    player.play()
+    # Playing finds some of the same mistakes again, so each line gets one warning.
+    warnings = {each.line: each.text for each in (*player.play(), *find_warnings(draft))}
+    for warning in sorted(warnings.items()):
+        warn(*warning)
     if player.stopped_at:
         text = (
             "the cue sheet is too long to record from here on. Use shorter waits and fewer commands"

@@ -16,6 +16,19 @@ Localized = dict[str, str]
 """A text by language."""
 
 
+class StoryStop(msgspec.Struct):
+    """A step of Why?, at which a remote stops."""
+
+    frame: int
+    sentences: dict[str, list[str]]
+    """By language."""
+    level: str
+    light: list[str]
+    election: dict[str, Any] | None
+    evidence: str
+    """The command that would show it on a real cluster."""
+
+
 class Chapter(Recording):
     """An action and its effects. Its first frame is from just before the action, and builds on the previous chapter."""
 
@@ -27,6 +40,13 @@ class Chapter(Recording):
     """Raft's vote messages, by the number of the frame that they lead up to."""
     choice: str = ""
     """If set, the chapter only plays for a viewer who chose to power off this node."""
+    steps: list[StoryStop] = []
+    starts_story: bool = False
+    """Whether the first step shows this chapter's own action."""
+    ends_at_step: bool = False
+    """Whether the picture stays the same after the last step."""
+    is_dropped: bool = False
+    """If set, the chapter isn't shown. It only has a frame for the next one to build on."""
 
 
 class Replay(msgspec.Struct):

@@ -12,5 +12,11 @@ REPLAY_BYTES_MAX = 100_000_000
 REPLAY_WORK_MAX = 300_000_000
 """Work to record it, in budget units."""
 
+REPLAY_STORY_WORK_MAX = 100_000_000
+"""Work to add the steps of Why?, in budget units. That's a few hundred actions, and later ones get no steps."""
+
+REPLAY_STORY_COMMANDS_MAX = 200
+"""Commands between two actions, such as autosaves. They stay in memory, so an action with more gets no steps."""
+
 REPLAY_OUTPUT_CHARACTERS_MAX = 20_000
 """Output in one chapter. Later lines are left out."""

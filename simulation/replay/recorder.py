@@ -6,19 +6,19 @@ while nothing changes. The same history always gives the same replay.
 
 from typing import Any, NamedTuple
 
-import msgspec
-
 from simulation.kernel.meter import Meter
 from simulation.kernel.units import HOUR, SECOND, Duration, Instant
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.conditions.observer import Observer
 from simulation.lab.lab import Applied, Lab, Progress, RefusedCommand
-from simulation.projection.deltas import Row, Tables, compute_delta
+from simulation.projection.deltas import Tables
 from simulation.projection.frame import FrameFolder
-from simulation.replay import limits
+from simulation.replay import frames, limits
+from simulation.replay.actions import ActionLog
 from simulation.replay.format import Chapter, Localized
 from simulation.replay.secret_log import SecretLog
 from simulation.scenarios.runner import Snapshot
+from simulation.trace.replay import Journaled
 
 REAL_TIME = 3 * SECOND
 """How long a replay stays at 1× after an action or a notable event."""
@@ -26,15 +26,7 @@ SHORTEST_GAP, LONGEST_GAP = 250, 10 * SECOND
 """Lab time between two reads. An election's silence lasts about a second, and needs a separate frame."""
 CHANGE_MS, COUNTDOWN_MS = 800, 160
 STEP_EVENTS, EVENT_WORK, ROW_WORK = 2_000, 50, 10
-VISIBLE = {
-    "machine": ("power", "cut"),
-    "member": ("role",),
-    "pod": ("node", "status", "ready"),
-    "workload": ("wanted", "ready"),
-    "container": ("state",),
-    "problem": (),
-    "story": (),
-}
+VISIBLE = frames.PICTURE | {"problem": (), "story": ()}
 """A lab is idle while these tables keep their rows, and these fields their values."""
 OMITTED = "…"
 
@@ -56,6 +48,7 @@ class _RecordedLab(Lab):
     recorder: "ReplayRecorder"
 
     def submit(self, command: CommandRecord, id: str, actor: str) -> Applied | RefusedCommand:
+        self.recorder.note_command(Journaled(self.now, command, id, actor))
         outcome = super().submit(command, id, actor)
         self.recorder.collect_secrets()
         self.recorder.note_change()
@@ -75,6 +68,7 @@ class _RecordedLab(Lab):
             events += progress.events
             recorder.collect_secrets()
             recorder.meter.spend(progress.events * EVENT_WORK)
+            recorder.actions.add_work(progress.events * EVENT_WORK)
             if progress.notable or self.now >= recorder.due:
                 recorder.take_frame(is_notable=bool(progress.notable))
             is_done = progress.done and end == until
@@ -93,6 +87,7 @@ class ReplayRecorder:
         self.checkpoints: dict[int, Checkpoint] = {}
         """By chapter. A chapter that only reads has none."""
         self.secrets = SecretLog()
+        self.actions = ActionLog()
         self.meter = Meter(limits.REPLAY_WORK_MAX)
         self._tables: Tables = {}
         self._tables_before_choice: Tables = {}
@@ -107,7 +102,7 @@ class ReplayRecorder:
         assert isinstance(lab, _RecordedLab)
         continues = bool(self.chapters) and lab.now == self.lab.now and not choice
         if self.chapters:
-            self.end_chapter()
+            self.end_lab()
         if not self._choice:
             self._tables_before_choice = self._tables
         self._tables, self._choice = self._tables_before_choice, choice
@@ -129,7 +124,7 @@ class ReplayRecorder:
         is_unused = not last.commands and last.frames[0][0] == now
         is_taken = (caption and last.caption) or (line and len(self.chapters) == 1)
         if not joins and (is_taken or not is_unused):
-            self.end_chapter()
+            self._end_chapter()
             self._add_chapter()
         chapter = self.chapters[-1]
         chapter.caption = caption or chapter.caption
@@ -139,6 +134,13 @@ class ReplayRecorder:
             chapter.commands.append((now, line))
         self._acted_at = now
         return chapter
+
+    def retract(self) -> None:
+        """Remove the chapter's commands and output, because the next command supersedes them."""
+        chapter = self.chapters[-1]
+        line = chapter.commands[0][1]
+        self._sessions = {id: each for id, each in self._sessions.items() if each[0] != line}
+        chapter.commands, chapter.output = [], []
 
     def print(self, chapter: Chapter, text: str) -> None:
         """Add to a chapter's output. Lines are never cut, because half of a Secret's value wouldn't be masked."""
@@ -161,6 +163,12 @@ class ReplayRecorder:
         self.secrets.catch_up()
         self._count_bytes(0)
 
+    def note_command(self, command: Journaled) -> None:
+        """Log a command that is about to run. One in the background doesn't start a story."""
+        if self.lab.now - self._acted_at <= SECOND:
+            self.actions.begin(self.lab, len(self.chapters) - 1)
+        self.actions.add_command(command)
+
     def note_change(self) -> None:
         """Show a command's immediate effect, unless it's in the background, such as an editor's autosave."""
         if self.lab.now - self._acted_at <= SECOND:
@@ -172,7 +180,7 @@ class ReplayRecorder:
         now, tables = self.lab.now, self._read()
         if is_notable:
             self._notable_at = now
-        has_changed = self._read_sessions() or _visible(tables) != _visible(self._tables)
+        has_changed = self._read_sessions() or not frames.look_alike(tables, self._tables, VISIBLE)
         if has_changed or is_notable:
             self._changed_at = now
         is_real_time = now - self._notable_at < REAL_TIME
@@ -186,8 +194,12 @@ class ReplayRecorder:
         if now - self._acted_at >= SECOND:
             self._save_checkpoint()
 
-    def end_chapter(self) -> None:
-        """Take the current chapter's last frame."""
+    def end_lab(self) -> None:
+        """Take the current lab's last frame."""
+        self._end_chapter()
+        self.actions.end(self.lab, len(self.chapters))
+
+    def _end_chapter(self) -> None:
         self.take_frame(is_required=True)
         self._save_checkpoint()
 
@@ -199,7 +211,7 @@ class ReplayRecorder:
         self._elapsed += self.lab.now - self._read_at
         self._read_at = self.lab.now
         check_length(len(self.chapters), self._elapsed)
-        tables = {name: rows for name, rows in self._folder.snapshot().items() if name != "file"}
+        tables = self._folder.snapshot()
         self.meter.spend(sum(map(len, tables.values())) * ROW_WORK)
         return tables
 
@@ -223,17 +235,14 @@ class ReplayRecorder:
         return has_output
 
     def _keep(self, tables: Tables, shown_ms: int) -> None:
-        chapter, delta = self.chapters[-1], compute_delta(self._tables, tables)
-        content = msgspec.json.encode(
-            [[table, key, None, _without_command(table, row)] for table, key, _, row in delta]
-        )
+        chapter, content = self.chapters[-1], frames.encode(self._tables, tables)
         self._count_bytes(len(content))
         sent = self.lab.world.consensus.messages_since(self._flight)
         self._flight = sent[-1][0] if sent else self._flight
         votes: list[list[Any]] = [list(each) for each in sent if "vote" in each[3]]
         if votes and chapter.frames:
             chapter.messages[len(chapter.frames)] = votes
-        chapter.frames.append((self.lab.now, msgspec.Raw(content)))
+        chapter.frames.append((self.lab.now, content))
         chapter.shown_ms.append(shown_ms)
         self._tables = tables
 
@@ -255,17 +264,3 @@ def check_length(chapters: int, duration: Duration) -> None:
         raise TooLong("actions")
     if duration > limits.REPLAY_HOURS_MAX * HOUR:
         raise TooLong("hours")
-
-
-def _visible(tables: Tables) -> list[dict[str, list[Any]]]:
-    return [
-        {key: [row.get(each) for each in fields] for key, row in tables.get(name, {}).items()}
-        for name, fields in VISIBLE.items()
-    ]
-
-
-def _without_command(table: str, row: Row | None) -> Row | None:
-    """The story quotes shortened commands, which may end in the middle of a Secret's value."""
-    if table != "story" or row is None or "command" not in row["reason"]["params"]:
-        return row
-    return row | {"reason": row["reason"] | {"params": dict.fromkeys(row["reason"]["params"], "")}}

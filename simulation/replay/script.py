@@ -1,24 +1,17 @@
-"""Records a script. Its comments `# title:`, `# show:` and `# choose:` add a title, captions and a choice."""
+"""Records a script, with the captions and the choice in its comments."""
 
 import re
 from collections.abc import Callable
 
 from msgspec.structs import replace
 
-from simulation.replay.format import Localized
+from simulation.replay.comments import read_comment
 from simulation.replay.recorder import ReplayRecorder, check_length
 from simulation.scenarios.player import Player, genesis_of
 from simulation.scenarios.runner import Snapshot, first_snapshot
 from simulation.scenarios.script import Script, ScriptError, Statement, is_wait, parse_duration
 
 FindFiles = Callable[[str], dict[str, str] | None]
-COMMENT = re.compile(r"#\s*(\w+)(?:\.(\w+))?:\s*(.*\S)\s*")
-
-
-def read_comment(script: Script, name: str, place: int = 0) -> Localized:
-    """Return a comment such as `# show.ko: …` from just before a statement, in each of its languages."""
-    found = (COMMENT.fullmatch(text) for before, text in script.remarks if before == place)
-    return {each[2] or "en": each[3] for each in found if each and each[1] == name}
 
 
 def record_script(recorder: ReplayRecorder, script: Script, find_files: FindFiles) -> None:
@@ -30,13 +23,13 @@ def record_script(recorder: ReplayRecorder, script: Script, find_files: FindFile
         sum(parse_duration(each.words[1]) for each in played if each.verb == "wait"),
     )
     recorder.open(first_snapshot(genesis_of(script)))
-    _ScriptPlayer(recorder, script, slice(place), find_files).play()
+    _ScriptPlayer(recorder, script, slice(place if nodes else None), find_files).record()
     before = Snapshot.temporary(recorder.lab)
     for node in nodes:
         recorder.open(before, choice=node)
         _ScriptPlayer(
             recorder, _rename(script, nodes[0], node), slice(place, None), find_files
-        ).play()
+        ).record()
 
 
 def _find_choice(script: Script) -> tuple[int, list[str]]:
@@ -72,10 +65,18 @@ class _ScriptPlayer(Player):
         played = Script(script.statements[part], remarks=())
         super().__init__(played, find_files, self._record_output, recorder.lab)
         self._recorder, self._is_waiting = recorder, False
+        is_last = part.stop is None
+        self._closing = read_comment(script, "show", len(script.statements)) if is_last else {}
         self._captions = {
             each.line: read_comment(script, "show", place)
             for place, each in enumerate(script.statements)
         }
+
+    def record(self) -> None:
+        """Play the statements. A caption after the script's last one gets its own chapter."""
+        self.play()
+        if self._closing:
+            self._recorder.begin(caption=self._closing)
 
     def _echo(self, statement: Statement) -> None:
         caption, self._is_waiting = self._captions[statement.line], is_wait(statement.text)

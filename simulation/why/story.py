@@ -6,22 +6,26 @@ from itertools import zip_longest
 
 from msgspec import to_builtins
 
+from simulation.kernel.meter import TooMuchWork
 from simulation.kernel.records import Json
-from simulation.kernel.units import Duration, Instant
+from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
 from simulation.projection.deltas import Tables, compute_delta
 from simulation.projection.frame import FrameFolder
 from simulation.trace.history import History, Playback
+from simulation.trace.limits import TRACE_SECONDS_MAX
 from simulation.why import changes, control_plane, workers
 from simulation.why.harm import failing_services
 from simulation.why.limits import STORY_STEPS_MAX
 from simulation.why.sentences import PHASES, put_into_words
 from simulation.why.steps import Cue, Scene, Step
-from simulation.why.subject import CONTROL_PLANE, find_subject
+from simulation.why.subject import CONTROL_PLANE, Subject, find_subject, list_subjects
 from simulation.why.survey import Survey, short_name
 
 SETTLED: Duration = 600
 """By then, controllers and proxies have acted on a change."""
+FINAL_PHASES = ("recovered", "serving", "majority", "takeover")
 HASHED_NAME = re.compile(r"[a-z0-9.-]+-[a-z0-9]{5}\b")
 
 
@@ -33,8 +37,23 @@ def tell_story(load: Callable[[Instant], History | None], about: str, now: Insta
     latest = load(now)
     subject = find_subject(Playback(latest).play_to(now), about) if latest else None
     history = load(subject.actions[0].at) if subject else None
-    if subject is None or history is None:
-        return []
+    return _tell(history, subject, about, now) if subject and history else []
+
+
+def tell_latest_story(history: History, lab: Lab, first_entry: int) -> list[Step]:
+    """Return the story of an action from a ledger entry on, if one can be told. The history leads up to `lab`."""
+    for about, subject in list_subjects(lab, first_entry):
+        action = subject.actions[0]
+        if about == CONTROL_PLANE or action.reason.key in (*workers.FAULTS, *changes.ACTIONS):
+            try:
+                end = min(lab.now, action.at + TRACE_SECONDS_MAX * SECOND)
+                return _tell(history, subject, about, end)
+            except TooMuchWork:
+                break
+    return []
+
+
+def _tell(history: History, subject: Subject, about: str, now: Instant) -> list[Step]:
     survey = Survey(history, subject, now)
     if survey.ledger.entries.get(survey.action.id) != survey.action:
         return []
@@ -66,18 +85,30 @@ def _play(history: History, survey: Survey, cues: list[Cue]) -> list[Step]:
     return steps
 
 
+def write_sentences(step: Step, translate: Callable[[str], str]) -> list[str]:
+    """Return a step's text, without the random part of any pod's name."""
+    apps = step.scene.survey.apps
+    names = {
+        short_name(pod): f"{short_name(app)}-…" for pod, app in apps.items() if "/Pod/" not in app
+    }
+    texts = (put_into_words(each, translate) for each in step.sentences)
+    return [HASHED_NAME.sub(lambda match: names.get(match[0], match[0]), each) for each in texts]
+
+
+def level_of(step: Step) -> str:
+    """Return the color of a step's caption."""
+    if failing_services(step.scene.tables):
+        return "bad"
+    return "ok" if step.cue.phase in FINAL_PHASES else "warn"
+
+
 def describe_story(steps: list[Step], translate: Callable[[str], str]) -> list[Json]:
     """Return the steps for the page. Each one has the changes to the tables since the previous one."""
     described: list[Json] = []
     before: Tables = {}
-    apps = steps[0].scene.survey.apps if steps else {}
-    names = {
-        short_name(pod): f"{short_name(app)}-…" for pod, app in apps.items() if "/Pod/" not in app
-    }
     for step, following in zip_longest(steps, steps[1:]):
         cue, (survey, entry, at, tables), line = step
-        texts = (put_into_words(each, translate) for each in step.sentences)
-        is_over = cue.phase in ("recovered", "serving", "majority", "takeover")
+        is_over = cue.phase in FINAL_PHASES
         chain = survey.ledger.chain(entry.id)
         del chain[WHY_STEPS_MAX - 1 : -1]
         described.append(
@@ -86,8 +117,8 @@ def describe_story(steps: list[Step], translate: Callable[[str], str]) -> list[J
                 "since": cue.since,
                 "until": following.cue.since if following else cue.since if is_over else survey.end,
                 "phase": translate(PHASES[cue.phase]),
-                "level": "bad" if failing_services(tables) else "ok" if is_over else "warn",
-                "sentences": [HASHED_NAME.sub(lambda m: names.get(m[0], m[0]), e) for e in texts],
+                "level": level_of(step),
+                "sentences": write_sentences(step, translate),
                 "light": list(line.light),
                 "election": line.election,
                 "evidence": {"command": line.command, "chain": to_builtins(chain)},

@@ -1,5 +1,6 @@
 """Finds the action behind whatever a caption reports."""
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from simulation.kube.faults.declaration import BAD
@@ -33,7 +34,7 @@ class Subject(NamedTuple):
     """Written as "namespace/Kind/name"."""
 
 
-def find_subject(lab: Lab, about: str) -> Subject | None:
+def find_subject(lab: Lab, about: str, first_entry: int = 0) -> Subject | None:
     """`about` is OUTAGE, CONTROL_PLANE or an object, such as "Pod/default/web"."""
     if about == OUTAGE:
         subject = _latest_outage(lab)
@@ -41,8 +42,18 @@ def find_subject(lab: Lab, about: str) -> Subject | None:
         subject = _latest_control_plane_fault(lab.world)
     else:
         subject = _latest_change(lab.world, about)
-    actions = sorted((e for e in subject.actions if e.at >= OPENS_AT), key=lambda e: e.id)
+    recent = (e for e in subject.actions if e.at >= OPENS_AT and e.id >= first_entry)
+    actions = sorted(recent, key=lambda e: e.id)
     return subject._replace(actions=actions) if actions else None
+
+
+def list_subjects(lab: Lab, first_entry: int) -> Iterator[tuple[str, Subject]]:
+    """Yield what Why? could be asked about the actions from a ledger entry on, the most serious first."""
+    changed = dict.fromkeys(each.subject for each in lab.world.ledger.since(first_entry - 1))
+    apps = (each for each in changed if each.startswith(("Deployment/", "StatefulSet/")))
+    for about in (OUTAGE, CONTROL_PLANE, *apps):
+        if subject := find_subject(lab, about, first_entry):
+            yield about, subject
 
 
 def _latest_outage(lab: Lab) -> Subject:

@@ -93,6 +93,28 @@ def test_a_cue_sheet_keeps_its_captions_and_output_but_not_its_notes(record):
     assert "2/2" in output(get) and "Private" not in str(replay)
 
 
+def test_comments_work_in_any_case_on_several_lines_and_at_the_end(record, capsys):
+    html = record("# Title: Demo\n# Show: One,\n# show : two.\npwd\n# note: x\n# show: Done.")
+    captions = [each["caption"].get("en") for each in unpack(html)["chapters"]]
+    assert captions == [None, "One, two.", "Done."] and "<title>Demo" in html
+    assert capsys.readouterr().err == ""
+
+
+def test_comments_that_have_no_effect_are_reported_with_their_lines(record, capsys):
+    record("# show.kr: 하나\n\n# shwo: One\npwd\n# title: Late")
+    language, typo, late = capsys.readouterr().err.splitlines()
+    assert 'demo.txt:1: warning: "kr" isn' in language
+    assert ":3: " in typo and '"# show:"' in typo and ":5: " in late
+
+
+def test_a_cue_sheet_finds_a_yml_file_and_warns_about_a_missing_one(record, tmp_path, capsys):
+    (tmp_path / "b.yml").write_text("{apiVersion: v1, kind: ConfigMap, metadata: {name: b}}")
+    html = record("# scenario: default\ncue\nkubectl apply -f b.yml\ncue\nkubectl apply -f c.yml")
+    assert output(unpack(html)["chapters"][1]) == "configmap/b created"
+    (warning,) = capsys.readouterr().err.splitlines()
+    assert "demo.txt:5: warning" in warning and "c.yml" in warning
+
+
 @pytest.mark.parametrize(
     ("text", "message"),
     [

@@ -29,6 +29,23 @@ def test_a_replay_has_the_owners_commands_with_their_output(demo):
     assert len(power["commands"]) == 2 and "vote-reply" in str(power["messages"])
 
 
+def test_repeated_clicks_on_one_apps_plus_are_one_chapter(demo):
+    for app, replicas, seconds in (
+        ("pay", 2, 0),
+        ("pay", 3, 4),
+        ("pay", 4, 60),
+        ("pay", 5, 2),
+        ("web", 7, 2),
+    ):
+        demo.do("scale", seconds, kind="Deployment", key=f"default/{app}", replicas=replicas)
+
+    replay = demo.record()
+
+    assert [each[-1] for each in commands(replay)] == ["4", "5", "7"]
+    assert len(replay["chapters"]) == 4
+    assert output(replay["chapters"][1]) == "deployment.apps/pay scaled"
+
+
 def test_output_that_waited_for_a_quorum_appears_when_it_arrived(demo):
     demo.do("power-off", 0, node="cp-1")
     demo.do("power-off", 20, node="cp-3")

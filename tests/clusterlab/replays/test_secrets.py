@@ -31,6 +31,17 @@ def test_secrets_are_masked_and_turn_copies_off(demo):
     assert demo.client.get(f"{demo.url}/try").status_code == 200
 
 
+def test_a_secret_is_masked_in_the_steps_of_why(demo):
+    demo.run("kubectl create secret generic db --from-literal=p=hunter2-swordfish")
+    demo.do(
+        "kubectl", 20, argv=["kubectl", "create", "deploy", "hunter2-swordfish", "--image=nope"]
+    )
+
+    replay = demo.record()
+
+    assert "••••••" in str(replay["chapters"][2]["steps"]) and "hunter" not in str(replay)
+
+
 SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n"
 CREATE = "kubectl create secret generic db"
 LEAKS = {

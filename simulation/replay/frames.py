@@ -1,0 +1,58 @@
+"""Encodes, applies and compares a replay's frames."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+import msgspec
+
+from simulation.kernel.units import Instant
+from simulation.projection.deltas import Row, Tables, apply, compute_delta
+
+Frame = tuple[Instant, msgspec.Raw]
+PICTURE = {
+    "machine": ("power", "cut"),
+    "member": ("role",),
+    "pod": ("node", "status", "ready"),
+    "workload": ("wanted", "ready"),
+    "container": ("state",),
+    "harm": (),
+}
+"""The picture stays the same while these tables keep their rows, and these fields their values."""
+
+
+def encode(before: Tables, after: Tables) -> msgspec.Raw:
+    """Return the changes between two states. A replay never includes the lab's files."""
+    changes = [
+        [table, key, None, _without_command(table, row)]
+        for table, key, _, row in compute_delta(before, after)
+        if table != "file"
+    ]
+    return msgspec.Raw(msgspec.json.encode(changes))
+
+
+def fold(tables: Tables, frames: Iterable[Frame]) -> Tables:
+    """Return the tables after some frames."""
+    return apply(tables, [each for _, delta in frames for each in msgspec.json.decode(delta)])
+
+
+def merge(frames: list[Frame]) -> Frame:
+    """Return one frame that has the same effect as several."""
+    changes = (each for _, delta in frames for each in msgspec.json.decode(delta))
+    latest = {(each[0], each[1]): each for each in changes}
+    return frames[-1][0], msgspec.Raw(msgspec.json.encode(list(latest.values())))
+
+
+def look_alike(first: Tables, second: Tables, fields: Mapping[str, tuple[str, ...]]) -> bool:
+    """Return whether two states agree in some fields, which are given by table."""
+
+    def select(tables: Tables, name: str) -> dict[str, list[Any]]:
+        return {key: [*map(row.get, fields[name])] for key, row in tables.get(name, {}).items()}
+
+    return all(select(first, name) == select(second, name) for name in fields)
+
+
+def _without_command(table: str, row: Row | None) -> Row | None:
+    """The story quotes shortened commands, which may end in the middle of a Secret's value."""
+    if table != "story" or row is None or "command" not in row["reason"]["params"]:
+        return row
+    return row | {"reason": row["reason"] | {"params": dict.fromkeys(row["reason"]["params"], "")}}
