@@ -297,6 +297,11 @@ CELERY_BEAT_SCHEDULE = {
     "forget-attempts": {"task": "practice.forget_attempts", "schedule": 1200.0},
     "forget-chaos-tests": {"task": "chaos.forget_tests", "schedule": 1200.0},
     "forget-replays": {"task": "replays.forget_replays", "schedule": 1200.0},
+    "prepare-replays": {
+        "task": "replays.prepare_ready_made",
+        "schedule": 20.0,
+        "options": {"expires": 60},
+    },
     "grade-unchecked-work": {
         "task": "courses.grade_unchecked_work",
         "schedule": 15.0,

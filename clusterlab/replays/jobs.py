@@ -9,6 +9,7 @@ from django.conf import settings
 from django.db import transaction
 from django.utils import timezone
 
+from clusterlab.jobs import queues
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import HEAVY
 from clusterlab.replays import limits, packer, ready_made
@@ -68,6 +69,18 @@ def record_ready_made(name: str) -> None:
             allows_copies=True,
         )
         ReplayCheckpoint.objects.bulk_create(_build_checkpoints(name, recorder))
+
+
+@shared_task(name="replays.prepare_ready_made", ignore_result=True)
+def prepare_ready_made() -> None:
+    """Queue one ready-made replay that is missing or outdated, unless other heavy work is waiting or running."""
+    stored = StoredReplay.objects.filter(id__in=list(ready_made.DRAWINGS))
+    sources = set(stored.values_list("source", flat=True))
+    missing = [each for each in ready_made.DRAWINGS if ready_made.load(each).source not in sources]
+    if missing and not (queues.due() | queues.running()).filter(queue=HEAVY).exists():
+        for name in missing:
+            if not record_ready_made.enqueue(name).error:
+                return
 
 
 def _build_checkpoints(id: str, recorder: ReplayRecorder) -> list[ReplayCheckpoint]:

@@ -42,3 +42,5 @@ limits.LEAVING_S = limits.WORK_S = HOUR_S
 limits.API_CPU_BURST_S = limits.API_DATABASE_WAIT_S = api_limits.RESPONSE_WAIT_S = HOUR_S
 web_limits.SILENCE_MAX_S = web_limits.LINGER_S = HOUR_S
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
+# A test only pays for the ready-made replays that it opens.
+del CELERY_BEAT_SCHEDULE["prepare-replays"]  # noqa: F405
