@@ -9,6 +9,9 @@ REPLAYS_PER_ADDRESS_PER_HOUR = 120
 REPLAY_TITLE_CHARACTERS_MAX = 100
 """The length of a title."""
 
+REPLAY_CAPTION_CHARACTERS_MAX = 200
+"""The length of a caption, which has to fit in a slide's title."""
+
 REPLAY_COMMANDS_MAX = 20_000
 """Journal entries of one lab in a replay, including autosaves and real clients' requests."""
 

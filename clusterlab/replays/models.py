@@ -18,7 +18,7 @@ class ReplayManager(models.Manager):
     """Only loads a replay's content when it's used."""
 
     def get_queryset(self) -> models.QuerySet:
-        return super().get_queryset().defer("content")
+        return super().get_queryset().defer("content", "original")
 
 
 class StoredReplay(models.Model):
@@ -40,6 +40,10 @@ class StoredReplay(models.Model):
     """Why it's too long."""
     content = models.BinaryField(default=b"")
     """A packer.Content, as MessagePack."""
+    original = models.BinaryField(null=True)
+    """The content before its owner's edits, if there were any."""
+    edits: Any = models.JSONField(null=True)
+    """An edits.Edits."""
     source = models.CharField(max_length=64, default="")
     """A ready-made replay's digest of its script and engine."""
     has_secrets = models.BooleanField(default=False)

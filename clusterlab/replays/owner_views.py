@@ -1,8 +1,7 @@
 """Views that record, preview, publish and withdraw a replay."""
 
-from django import forms
 from django.db import transaction
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
@@ -21,32 +20,22 @@ from clusterlab.classroom.views.pages import summarize_class
 from clusterlab.courses.models import Course
 from clusterlab.courses.views.pages import absolute_url
 from clusterlab.jobs import queues
+from clusterlab.labs.links import get_link_or_404
 from clusterlab.replays import access, jobs, limits, packer, ready_made
+from clusterlab.replays.forms import ChaptersForm, PublishForm
 from clusterlab.replays.history import is_free_class, is_free_lab
 from clusterlab.replays.models import StoredReplay
 from clusterlab.replays.viewer_views import describe_missing, refuse
 from clusterlab.runtime.models import Link
 
-EMBED = (
-    '<iframe src="{}" title="{}" width="960" height="540" style="border:0;max-width:100%"></iframe>'
-)
+EMBED = '<iframe src="{}" title="{}" width="960" height="540" style="border:0;max-width:100%" allow="fullscreen"></iframe>'
 PLAYABLE = (StoredReplay.DRAFT, StoredReplay.PUBLISHED)
-
-
-class PublishForm(forms.Form):
-    """A replay's settings."""
-
-    title = forms.CharField(max_length=limits.REPLAY_TITLE_CHARACTERS_MAX)
-    allows_copies = forms.BooleanField(required=False)
-    is_in_course = forms.BooleanField(required=False)
 
 
 @require_POST
 def record_lab(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Start recording a free lab for its owner."""
-    link = Link.find(lab_id, request.GET.get("k", ""))
-    if link is None:
-        raise Http404
+    link = get_link_or_404(request, lab_id)
     if link.role != Link.OWNER:
         return refuse(request, gettext("Only the lab’s owner can record a replay."), 403)
     if not is_free_lab(link.lab):
@@ -99,7 +88,7 @@ def _start(
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def share(request: HttpRequest, id: str) -> HttpResponse:
-    """Show a replay with its link, embed code and file. Its owner can publish, withdraw or delete it."""
+    """Show a replay with its link, embed code and file. Its owner can edit, publish, withdraw or delete it."""
     # A job is deleted after it has stored its replay, so it has to be read first.
     job, replay = queues.find(id), access.list_owned(request).filter(id=id).first()
     if replay is None:
@@ -108,21 +97,28 @@ def share(request: HttpRequest, id: str) -> HttpResponse:
         queues.cancel(id)
         replay.delete()
         return redirect("replays")
-    form, course = PublishForm(request.POST), _find_course(request, replay)
-    if request.method == "POST" and replay.status in PLAYABLE:
-        if "withdraw" in request.POST:
-            _update(replay, status=StoredReplay.DRAFT, course=None)
-        elif "download" in request.POST and form.is_valid():
-            _update(replay, title={get_language(): form.cleaned_data["title"]})
-            return redirect("replay-file", id)
-        elif form.is_valid():
-            _publish(replay, form, course)
-        else:
-            text = gettext("Enter a title of up to {limit} characters.")
-            return refuse(request, text.format(limit=limits.REPLAY_TITLE_CHARACTERS_MAX), 400)
+    if replay.status not in PLAYABLE:
+        problem = _describe_problem(replay, is_queued=job is not None and not job.error)
+        return _render(request, replay, is_owner=True, problem=problem)
+    if "withdraw" in request.POST:
+        _update(replay, status=StoredReplay.DRAFT, course=None)
         return redirect("replay-share", id)
-    problem = _describe_problem(replay, is_queued=job is not None and not job.error)
-    return _render(request, replay, is_owner=True, form=form, course=course, problem=problem)
+    return _edit(request, replay)
+
+
+def _edit(request: HttpRequest, replay: StoredReplay) -> HttpResponse:
+    """Show the owner's form, or save it. Saving publishes the replay, unless the request has `download` or `save`."""
+    form, course = PublishForm(request.POST), _find_course(request, replay)
+    chapters = ChaptersForm(replay, request.POST)
+    if request.method == "POST" and form.is_valid() and not chapters.errors:
+        _update(replay, title={get_language(): form.cleaned_data["title"]}, **chapters.changes())
+        if "download" in request.POST:
+            return redirect("replay-file", replay.id)
+        _save_settings(replay, form, course, publishes="save" not in request.POST)
+        return redirect("replay-share", replay.id)
+    response = _render(request, replay, is_owner=True, form=form, course=course, chapters=chapters)
+    response.status_code = 400 if request.method == "POST" else 200
+    return response
 
 
 def _share_published(request: HttpRequest, id: str) -> HttpResponse:
@@ -141,13 +137,16 @@ def _find_course(request: HttpRequest, replay: StoredReplay) -> Course | None:
     return Course.objects.filter(meetings__room=replay.room_id, staff__user=request.user).first()
 
 
-def _publish(replay: StoredReplay, form: PublishForm, course: Course | None) -> None:
+def _save_settings(
+    replay: StoredReplay, form: PublishForm, course: Course | None, publishes: bool
+) -> None:
+    status = StoredReplay.PUBLISHED if publishes else replay.status
+    is_in_course = form.cleaned_data["is_in_course"] and status == StoredReplay.PUBLISHED
     _update(
         replay,
-        status=StoredReplay.PUBLISHED,
-        title={get_language(): form.cleaned_data["title"]},
+        status=status,
         allows_copies=form.cleaned_data["allows_copies"] and replay.checkpoints.exists(),
-        course=course if form.cleaned_data["is_in_course"] else None,
+        course=course if is_in_course else None,
     )
 
 
@@ -173,4 +172,5 @@ def _render(request: HttpRequest, replay: StoredReplay, **context: object) -> Ht
     embed = format_html(EMBED, f"{link}?lang={get_language()}", str(replay))
     context |= {"replay": replay, "link": link, "embed": embed}
     context["is_local"] = not join_url.site_url(request)
+    context["is_insecure"] = link.startswith("http:")
     return render(request, "replays/share.html", context)

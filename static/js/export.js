@@ -1,8 +1,10 @@
 // Gets text out of the page, as a download or through the clipboard.
 
 /** Download text as a YAML file. */
-export function saveYaml(name, text) {
-  const href = URL.createObjectURL(new Blob([text], { type: "application/yaml" }));
+export const saveYaml = (name, text) => saveFile(name, new Blob([text], { type: "application/yaml" }));
+
+export function saveFile(name, blob) {
+  const href = URL.createObjectURL(blob);
   Object.assign(document.createElement("a"), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href));
 }

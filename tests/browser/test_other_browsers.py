@@ -1,5 +1,6 @@
-"""One journey in Firefox and in WebKit, Safari's engine: a node failure, a lesson and a task."""
+"""One journey in Firefox and in WebKit, Safari's engine: a node failure, a lesson, a task and slides."""
 
+import base64
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -10,6 +11,7 @@ from tests.support.browser.evidence import tab_logs
 from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.browser.visitor import LAB_CONTROL
 from tests.support.browser.webdriver import ENTER, Driver, launch
+from tests.support.decks import is_drawn, read_deck
 from tests.support.server.running import Site
 from tools.machine import find_firefox, find_webkit
 
@@ -28,6 +30,11 @@ IS_PAINTED = """const { width, height } = arguments[0];
 const copy = Object.assign(document.createElement("canvas"), { width, height }).getContext("2d");
 copy.drawImage(arguments[0], 0, 0);
 return copy.getImageData(0, 0, width, height).data.some(Boolean);"""
+# Neither driver can wait for a download.
+CATCH_DOWNLOAD = """HTMLAnchorElement.prototype.click = () => {};
+window.downloaded = new Promise((resolve) => URL.createObjectURL = (blob) => {
+  Object.assign(new FileReader(), { onload: ({ target }) => resolve(target.result) }).readAsDataURL(blob);
+});"""
 
 
 @pytest.fixture(params=FINDERS)
@@ -96,6 +103,13 @@ def solve_a_task(driver: Driver) -> None:
     driver.wait_for("[role=status]", "Solved!")
 
 
+def download_slides(driver: Driver) -> None:
+    driver.run(CATCH_DOWNLOAD)
+    driver.press("Download slides")
+    slides = read_deck(base64.b64decode(driver.run("return window.downloaded").partition(",")[2]))
+    assert len(slides) == 4 and all(map(is_drawn, slides))
+
+
 def check_a_failure_would_leave_evidence(driver: Driver, stem: Path) -> None:
     driver.save(stem)
     assert stem.with_suffix(".png").read_bytes().startswith(b"\x89PNG")
@@ -116,3 +130,6 @@ def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
     driver.open(f"{site.url}/tasks")
     solve_a_task(driver)
     check_a_failure_would_leave_evidence(driver, tmp_path / "tab")
+
+    driver.open(f"{site.url}/replay/ingress/share")
+    download_slides(driver)

@@ -14,12 +14,6 @@ from tests.support.browser.visitor import Visit, Visitor
 pytestmark = pytest.mark.slow
 
 MARKUP = "</script><u>text</u>"
-RECORD_CAPTIONS = """() => {
-  window.captions = "";
-  const caption = document.querySelector("[data-caption]");
-  new MutationObserver(() => (captions += caption.textContent))
-    .observe(caption, { subtree: true, childList: true, characterData: true });
-}"""
 
 
 @pytest.fixture
@@ -47,7 +41,7 @@ def test_a_downloaded_replay_plays_offline(visit: Visit, tmp_path: Path) -> None
     share.get_by_role("button", name="Publish").click()
     expect(share.get_by_label("Embed code")).to_be_visible()
     with share.expect_download() as download:
-        share.get_by_role("link", name="Download HTML").click()
+        share.get_by_role("button", name="Download HTML").click()
     download.value.save_as(file)
     owner.page.context.close()
 
@@ -56,29 +50,30 @@ def test_a_downloaded_replay_plays_offline(visit: Visit, tmp_path: Path) -> None
     page.goto(file.as_uri())
     caption = page.locator("[data-caption]")
     expect(caption).to_contain_text("4 workers run")
-    page.evaluate(RECORD_CAPTIONS)
-    for chapter in ("1", "2"):
-        page.keyboard.press("PageDown")
-        expect(page.locator("[data-chapter]")).to_have_attribute("data-chapter", chapter)
-        expect(page.get_by_role("button", name="Play")).to_be_visible()
-    expect(page.locator("samp")).to_have_text(f"{MARKUP} 42")
-    assert "won the election" in page.evaluate("captions")
-    page.keyboard.press("ArrowLeft")
-    expect(page.locator("[data-chapter]")).to_have_text("power-off cp-3")
-    page.keyboard.press("ArrowLeft")
-    expect(caption).to_contain_text("4 workers run")
-    page.keyboard.press("End")
-    for key, text in (
-        ("PageUp", "is NotReady"),
-        ("PageUp", "lost power"),
-        ("PageDown", "is NotReady"),
+    for text in (
+        "cp-3 lost power",
+        "timer ran out",
+        "for itself",
+        "votes once",
+        "became the leader",
     ):
-        page.keyboard.press(key)
-        expect(caption).to_contain_text(f"worker-3 {text}")
-    expect(page.get_by_role("button", name="Play")).to_be_visible()
-    expect(caption).to_contain_text("is NotReady")
+        page.keyboard.press("PageDown")
+        expect(caption).to_contain_text(text)
+        expect(page.get_by_role("button", name="Play")).to_be_visible()
+    expect(page.locator("[data-chapter]")).to_have_text("power-off cp-3")
+    page.keyboard.press("PageDown")
+    expect(page.locator("samp")).to_have_text(f"{MARKUP} 42")
+    page.keyboard.press("End")
+    expect(page.locator("[data-node=worker-3]")).to_contain_text("NotReady")
+    page.keyboard.press(".")
+    expect(page.locator("[data-blank]")).to_be_visible()
     assert requests == [file.as_uri()] and page.workers == []
     expect(page.get_by_role("link")).to_have_count(0)
+
+    blocked = visit(java_script_enabled=False).page
+    blocked.goto(file.as_uri())
+    expect(blocked.get_by_role("main")).to_contain_text("Download the file")
+    expect(page.get_by_role("main")).not_to_contain_text("Download the file")
 
 
 def test_another_site_frames_a_replay(visit: Visit, tmp_path: Path, slides_url: str) -> None:
@@ -97,7 +92,7 @@ def test_another_site_frames_a_replay(visit: Visit, tmp_path: Path, slides_url: 
     expect(frame.locator("[data-caption]")).to_contain_text("worker-2")
     page.keyboard.press("End")
     page.keyboard.press("ArrowLeft")
-    expect(frame.locator("[data-chapter]")).to_contain_text("파드를 새로 만들어요")
+    expect(frame.locator("[data-caption]")).to_contain_text("새 파드가 요청을 이어받아요")
     assert page.context.cookies() == []
     page.keyboard.press("Escape")
     expect(page.locator("iframe")).not_to_be_focused()

@@ -10,16 +10,23 @@ import sys
 import sysconfig
 import time
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+from playwright.sync_api import sync_playwright
 
+from tests.support.browser.chromium import CHROMIUM_FLAGS
+from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.decks import download_deck, is_drawn, read_deck
 from tests.support.manual import PAGES
 from tests.support.server.running import PATIENCE_S, ROOT, Visitor, free_port
+from tools.machine import find_chromium, headless_shell
 from tools.version import version
 
 pytestmark = pytest.mark.slow
 
+NAME = "lab.school.example"
 OURS = ("REDIS_URL", "CLUSTERLAB_STATE", "DJANGO_SETTINGS_MODULE", "PYTHONPATH")
 NOT_SOURCES = shutil.ignore_patterns(
     ".git", ".venv", ".run", ".*_cache", "__pycache__", "node_modules", "tests"
@@ -175,7 +182,22 @@ def test_every_archived_edition_is_installed(installed: tuple[Path, dict[str, st
     }
 
 
-def test_what_was_installed_starts_and_serves_a_lesson(
+def export_slides(port: int) -> bytes:
+    """Download a deck over plain HTTP, under a name that the browser doesn't treat as secure."""
+    binary = headless_shell() or find_chromium()
+    if binary is None:
+        pytest.skip("Chromium isn't installed")
+    flags = [*CHROMIUM_FLAGS, "--no-proxy-server", f"--host-resolver-rules=MAP {NAME} 127.0.0.1"]
+    with sync_playwright() as playwright:
+        page = playwright.chromium.launch(executable_path=binary, args=flags).new_page()
+        page.set_default_timeout(WAIT_MAX_S * 1000)
+        page.emulate_media(reduced_motion="reduce")
+        page.goto(f"http://{NAME}:{port}/replay/ingress/share")
+        assert not page.evaluate("isSecureContext")
+        return download_deck(page)[1]
+
+
+def test_what_was_installed_serves_a_lesson_and_exports_slides(
     installed: tuple[Path, dict[str, str]],
 ) -> None:
     folder, environ = installed
@@ -183,9 +205,16 @@ def test_what_was_installed_starts_and_serves_a_lesson(
     server = subprocess.Popen(
         [folder / "venv/bin/clusterlab", "up"],
         cwd=folder,
-        env={**environ, "PORT": str(port), "HOST_WORKERS": "1"},
+        env={
+            **environ,
+            "PORT": str(port),
+            "HOST_WORKERS": "1",
+            "ALLOWED_HOSTS": f"127.0.0.1,{NAME}",
+        },
         stdout=subprocess.PIPE,
         text=True,
+        # Otherwise, its low-priority workers would wait for the other tests.
+        start_new_session=True,
     )
     try:
         assert server.stdout is not None
@@ -214,6 +243,10 @@ def test_what_was_installed_starts_and_serves_a_lesson(
         account = ("--noinput", "--username", "ada", "--email", "ada@school.example")
         secret = {"DJANGO_SUPERUSER_PASSWORD": "a long enough word"}
         run(folder / "venv/bin/clusterlab", "createsuperuser", *account, env={**environ, **secret})
+        # Playwright can't start in a thread whose event loop is running.
+        with ThreadPoolExecutor() as pool:
+            slides = read_deck(pool.submit(export_slides, port).result())
+        assert len(slides) == 4 and all(map(is_drawn, slides))
     finally:
         server.send_signal(signal.SIGINT)
         server.wait(PATIENCE_S)

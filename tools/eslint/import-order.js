@@ -6,7 +6,7 @@ const ROOT = fileURLToPath(new URL("../../static/js", import.meta.url));
 
 /** Every folder and top-level file. A module can import from its own folder and from the entries after it. */
 const ORDER = [
-  "home.js", "task-results.js", "trying.js", "pages", "courses", "classroom",
+  "home.js", "task-results.js", "trying.js", "pages", "replays", "courses", "classroom",
   "workspace", "connect", "views", "browser", "cluster", "ui", "core", "state", "packages",
   "export.js", "ink.js", "remote.js", "seen.js", "storage.js", "theme.js", "words.js",
 ];

@@ -7,7 +7,7 @@ from django.test import Client
 from django.utils import timezone
 
 from clusterlab.classroom.retention import delete_class
-from clusterlab.replays import jobs
+from clusterlab.replays import jobs, ready_made
 from clusterlab.replays.models import ReplayCheckpoint, StoredReplay
 from clusterlab.runtime.models import Lab, Link
 from tests.support.server.candidate import Candidate, run_jobs
@@ -83,6 +83,26 @@ def test_a_ready_made_replay_is_recorded_once_and_again_when_it_changes(client):
     StoredReplay.objects.update(source="older")
     assert client.get("/replay/scaling").status_code == 200
     assert run_jobs("tasks") == 1
+
+
+def test_ready_made_replays_are_prepared_one_at_a_time(client, monkeypatch):
+    monkeypatch.setattr(ready_made, "DRAWINGS", dict.fromkeys(["ingress", "election"]))
+
+    for expected in (1, 1, 0):
+        jobs.prepare_ready_made()
+        jobs.prepare_ready_made()
+        assert run_jobs("tasks") == expected
+
+    assert {client.get(f"/replay/{name}").status_code for name in ready_made.DRAWINGS} == {200}
+
+
+@pytest.mark.parametrize("secure", [False, True])
+def test_an_embed_code_without_https_comes_with_a_warning(client, settings, secure):
+    settings.ALLOWED_HOSTS = ["lab.school.example"]
+    page = client.get(
+        "/replay/scaling/share", secure=secure, headers={"Host": "lab.school.example"}
+    )
+    assert ("doesn’t use HTTPS" in page.text) != secure
 
 
 def test_old_drafts_and_unwatched_replays_are_deleted():

@@ -1,4 +1,4 @@
-// The bar under a replay: the chapter's caption, one segment for each chapter, and the buttons that step through them.
+// The bar under a replay: the chapter's command, one segment for each chapter, and the buttons that step through them.
 
 import type { VNode } from "preact";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -16,7 +16,7 @@ const commandsOf = ({ commands }: Chapter): string =>
     .join("; ");
 
 export function ChapterBar({ playback, tryUrl }: { playback: Playback; tryUrl?: string }): VNode {
-  const { replay, store, chapters, chapter, index, frame, playing, at, isOver } = playback;
+  const { replay, chapters, chapter, index, frame, playing, at, isOver } = playback;
   const { title } = document;
   const command = !chapter.output.length && commandsOf(chapter);
   return (
@@ -28,10 +28,10 @@ export function ChapterBar({ playback, tryUrl }: { playback: Playback; tryUrl?: 
         label={playing ? t("Pause") : t("Play")}
         onClick={() => playback.toggle()}
       />
-      <p class={styles.caption} aria-live="polite" data-chapter={index}>
-        {localize(chapter.caption) || (command ? <code>{command}</code> : title)}
+      <p class={styles.label} data-chapter={index}>
+        {command ? <code>{command}</code> : title}
       </p>
-      <span class={styles.clock}>{stopwatch(Math.max(0, at - store.settings.opened))}</span>
+      <span class={styles.clock}>{stopwatch(playback.elapsed)}</span>
       <nav class={styles.chapters} aria-label={t("Chapters")} style={{ "--count": chapters.length }}>
         {chapters.map((each, number) => (
           <button
@@ -41,7 +41,7 @@ export function ChapterBar({ playback, tryUrl }: { playback: Playback; tryUrl?: 
             aria-current={number === index ? "step" : undefined}
             tabIndex={-1}
             style={{
-              "--played": number === index ? frame / (each.frames.length - 1) : Number(number < index),
+              "--played": number === index ? frame / playback.lastFrame : Number(number < index),
               flexGrow: Math.sqrt(each.frames.length),
             }}
             onClick={() => playback.open(number)}
@@ -54,7 +54,7 @@ export function ChapterBar({ playback, tryUrl }: { playback: Playback; tryUrl?: 
             {t("Try it from here")}
           </a>
         )}
-        <Button aria-disabled={!index && !frame} onClick={() => playback.back()}>
+        <Button aria-disabled={playback.isAtStart} onClick={() => playback.back()}>
           {t("Back")}
         </Button>
         <Button look="filled" aria-disabled={isOver} onClick={() => playback.next()}>

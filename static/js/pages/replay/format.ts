@@ -1,20 +1,33 @@
 // Reads a replay. simulation/replay/format.py describes the fields.
 
 import type { RaftMessage } from "../../core/rows.ts";
+import type { Caption } from "../../views/stage/model/scene.ts";
 import { language } from "../../words.js";
+import type { StepPicture } from "../../workspace/loop/step-picture.ts";
 import type { Recording } from "../../workspace/replay/replay.ts";
 
 const VERSION = 1;
-const LONG_WAIT_MS = 20_000;
 
 type Localized = Record<string, string>;
 
+export interface StoryStop extends StepPicture {
+  frame: number;
+  sentences: Record<string, string[]>;
+  level: Caption["level"];
+  evidence: string;
+}
+
+/** Some stored replays lack the optional fields. */
 export interface Chapter extends Recording {
   caption: Localized;
   output: [at: number, line: string][];
   shown_ms: number[];
   messages: Record<number, RaftMessage[]>;
   choice: string;
+  steps?: StoryStop[];
+  starts_story?: boolean;
+  ends_at_step?: boolean;
+  is_dropped?: boolean;
 }
 
 export interface Replay {
@@ -24,15 +37,6 @@ export interface Replay {
 }
 
 export const localize = (text: Localized): string => text[language] ?? Object.values(text)[0] ?? "";
-
-/** Return the frames that a remote stops at: the start of each long countdown, and the end. An author's captions set their own stops. */
-export function stopsOf({ frames, shown_ms: shown, caption }: Chapter): number[] {
-  const longest = Math.max(...shown);
-  const changes = localize(caption) ? [] : [...frames.keys()].filter((frame) => shown[frame] === longest);
-  const startsCountdown = (frame: number, next?: number) =>
-    frame > 0 && next && next - frame > 2 && frames[next][0] - frames[frame][0] >= LONG_WAIT_MS;
-  return [...changes.filter((frame, i) => startsCountdown(frame, changes[i + 1])), frames.length - 1];
-}
 
 export async function decode(base64: string): Promise<Replay> {
   const bytes = Uint8Array.from(atob(base64), (each) => each.charCodeAt(0));

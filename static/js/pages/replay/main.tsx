@@ -3,42 +3,36 @@
 import "../../../css/tokens.css";
 import "../../../css/base.css";
 import "../../theme.js";
+import { effect } from "@preact/signals";
 import { render } from "preact";
+import { enterFullScreenOnF5 } from "../../core/screen.ts";
+import { SLIDE_FRAME, type SlideWindow } from "../../replays/slide.ts";
 import { t } from "../../words.js";
 import { decode } from "./format.ts";
+import { handleKey } from "./keys.ts";
 import { Playback } from "./playback.ts";
 import { Player } from "./player.tsx";
+import { slidesOf } from "./slides.tsx";
 
-/** Inside a slide, a remote's next press goes to the deck again. */
-const returnToSlides = () => parent.focus();
-const forward = (playback: Playback) => (playback.isOver ? returnToSlides() : playback.next());
-const backward = (playback: Playback) => (playback.index || playback.frame ? playback.back() : returnToSlides());
+const root = document.querySelector("main")!;
 
-const KEYS: Record<string, (playback: Playback) => void> = {
-  ArrowRight: forward,
-  PageDown: forward,
-  ArrowLeft: backward,
-  PageUp: backward,
-  Escape: returnToSlides,
-  Home: (playback) => playback.rewind(),
-  End: (playback) => playback.showEnd(playback.chapters.length - 1),
-  " ": (playback) => playback.toggle(),
-};
-
-async function start(root: HTMLElement): Promise<void> {
+async function load(): Promise<Playback> {
   const playback = new Playback(await decode(document.getElementById("replay")!.textContent!));
-  addEventListener("keydown", (event) => {
-    const pressesButton = event.key === " " && (event.target as Element).matches("button");
-    if (!KEYS[event.key] || pressesButton || event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey)
-      return;
-    event.preventDefault();
-    KEYS[event.key](playback);
-  });
+  effect(() => void document.body.classList.toggle("past", playback.store.isPast));
+  return playback;
+}
+
+function play(playback: Playback): void {
+  addEventListener("keydown", enterFullScreenOnF5);
+  addEventListener("keydown", (event) => handleKey(event, playback));
   render(<Player playback={playback} tryUrl={document.body.dataset.try} />, root);
 }
 
-const root = document.body.appendChild(document.createElement("main"));
-start(root).catch((error) => {
+function fail(error: unknown): void {
   root.textContent = t("This replay can’t be played. It may be damaged, or need a newer browser or server.");
   reportError(error);
-});
+}
+
+root.replaceChildren();
+if (window.name === SLIDE_FRAME) (window as SlideWindow).slideSource = load().then((each) => slidesOf(each, root));
+else load().then(play).catch(fail);

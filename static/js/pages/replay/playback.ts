@@ -7,12 +7,15 @@ import type { State } from "../../core/rows.ts";
 import { tracked } from "../../core/signals.ts";
 import { Store } from "../../core/store.ts";
 import { apply } from "../../state/fold.js";
-import { type Chapter, localize, type Replay, stopsOf } from "./format.ts";
+import { captionOf } from "../../views/stage/caption/caption.ts";
+import { momentOf } from "../../workspace/loop/step-picture.ts";
+import type { Chapter, Replay, StoryStop } from "./format.ts";
+import { isInterlude, narrate, stepAt, stopsOf } from "./stops.ts";
 
 /** A command is on screen for this long before it takes effect. */
 const COMMAND_MS = 700;
 const BEAT_POLL_MS = 100;
-/** The pause between two chapters depends on how much there is to read. */
+/** The pause after a chapter or a step of Why? depends on how much there is to read. */
 const READING_MS = { least: 1_500, character: 25, most: 7_000 };
 
 export class Playback {
@@ -25,19 +28,18 @@ export class Playback {
   @tracked accessor frame = 0;
   /** How far it plays before it stops. */
   @tracked accessor playing: "" | "step" | "all" = "";
+  @tracked accessor isBlank = false;
   /** The tables before each chapter. */
   #starts: State[] = [];
   /** The current frame's tables, as they were recorded. */
   #tables: State = {};
   #timer = 0;
-  /** The frame that a step ends at. */
-  #stepEnd = 0;
 
   constructor(readonly replay: Replay) {
     this.choices = [...new Set(replay.chapters.map(({ choice }) => choice).filter(Boolean))];
     this.store.setConnection("open");
     this.#follow(this.choices[0]);
-    this.#seek(0, 0);
+    this.seek(0, 0);
   }
 
   get chapter(): Chapter {
@@ -48,8 +50,35 @@ export class Playback {
     return this.chapter.frames[this.frame][0];
   }
 
+  get elapsed(): number {
+    return Math.max(0, this.at - this.store.settings.opened);
+  }
+
+  get step(): StoryStop | undefined {
+    return stepAt(this.chapter, this.frame);
+  }
+
+  get narration(): ReturnType<typeof narrate> {
+    const isCluster = !Object.keys(this.store.table("server")).length;
+    return narrate(this.chapter, this.frame, isCluster ? captionOf(this.store) : undefined);
+  }
+
+  /** The commands and output that belong beside the picture, and how many lines have been printed so far. */
+  get terminal(): Pick<Chapter, "commands" | "output"> & { printed: number } {
+    const { commands, output } = this.frame && isInterlude(this.chapter) ? { commands: [], output: [] } : this.chapter;
+    return { commands, output, printed: output.filter(([at]) => at <= this.at || this.isChapterOver).length };
+  }
+
+  get lastFrame(): number {
+    return stopsOf(this.chapter).at(-1)!;
+  }
+
   get isChapterOver(): boolean {
-    return this.frame === this.chapter.frames.length - 1;
+    return this.frame === this.lastFrame;
+  }
+
+  get isAtStart(): boolean {
+    return !this.index && !this.frame;
   }
 
   get isOver(): boolean {
@@ -67,70 +96,84 @@ export class Playback {
 
   /** Play from the start of a chapter. */
   open(index: number, playing = this.playing || "step"): void {
-    this.#seek(index, 0);
-    this.#play(playing);
-    this.#after(this.chapter.commands.length ? COMMAND_MS : 0, () => this.#step());
+    this.seek(index, 0);
+    this.playing = playing;
+    if (isInterlude(this.chapter)) return this.#arrive(0);
+    this.#after(this.chapter.commands.length ? COMMAND_MS : 0, () => this.#advance());
   }
 
   /** Play to the next stop, or skip there if it's already playing. */
   next(): void {
     const isLast = this.index === this.chapters.length - 1;
-    const hasMoreToShow = this.index > 0 && !this.isChapterOver && this.chapter.frames.length > 2;
+    const hasMoreToShow =
+      this.chapter !== this.replay.chapters[0] && !this.isChapterOver && this.chapter.frames.length > 2;
     if (!isLast && !hasMoreToShow) return this.open(this.index + 1, "step");
-    if (this.playing || this.isOver) return this.#seek(this.index, this.#stop);
-    this.#play("step");
-    this.#step();
+    if (this.playing || this.isOver) return this.seek(this.index, this.#stop);
+    this.playing = "step";
+    this.#advance();
   }
 
   back(): void {
     const stop = stopsOf(this.chapter).findLast((each) => each < this.frame);
-    if (stop) this.#seek(this.index, stop);
+    if (stop !== undefined) this.seek(this.index, stop);
     else if (this.index) this.showEnd(this.index - 1);
     else this.rewind();
   }
 
   rewind(): void {
-    this.#seek(0, 0);
+    this.seek(0, 0);
   }
 
   showEnd(index: number): void {
-    this.#seek(index, this.chapters[index].frames.length - 1);
+    this.seek(index, stopsOf(this.chapters[index]).at(-1)!);
   }
 
   toggle(): void {
-    if (this.playing) return this.#seek(this.index, this.frame);
+    if (this.playing) return this.seek(this.index, this.frame);
     if (this.isOver) return this.choices.length ? this.rewind() : this.open(0, "all");
     if (this.isChapterOver || this.isChoosing) return this.open(this.index + 1, "all");
     this.playing = "all";
-    this.#step();
+    this.#advance();
+  }
+
+  blank(): void {
+    this.seek(this.index, this.frame);
+    this.isBlank = true;
+  }
+
+  /** Cut to a frame, and pause there. */
+  seek(index: number, frame: number): void {
+    clearTimeout(this.#timer);
+    batch(() => {
+      [this.index, this.frame, this.playing] = [index, frame, ""];
+      const { store, at, step } = this;
+      const { frames, steps = [] } = this.chapter;
+      this.#tables = fold(this.#starts[index], frames.slice(0, frame + 1));
+      store.past.leave();
+      store.show(at, withFacts(this.#tables));
+      if (!step) return;
+      const [since] = frames[(steps[steps.indexOf(step) - 1] ?? step).frame];
+      store.past.show(momentOf(step, frame, store.live, since, at));
+    });
   }
 
   get #stop(): number {
     return stopsOf(this.chapter).find((each) => each > this.frame) ?? this.frame;
   }
 
-  #play(playing: Playback["playing"]): void {
-    [this.playing, this.#stepEnd] = [playing, this.#stop];
-  }
-
   #follow(node?: string): void {
-    this.chapters = this.replay.chapters.filter(({ choice }) => !choice || choice === node);
-    this.#starts = [{}];
-    for (const { frames } of this.chapters) this.#starts.push(fold(this.#starts.at(-1)!, frames));
+    const all = this.replay.chapters.filter(({ choice }) => !choice || choice === node);
+    const starts: State[] = [{}];
+    for (const { frames } of all) starts.push(fold(starts.at(-1)!, frames));
+    this.#starts = all.flatMap(({ is_dropped }, number) => (is_dropped ? [] : [starts[number]]));
+    this.chapters = all.filter(({ is_dropped }) => !is_dropped);
   }
 
-  #seek(index: number, frame: number): void {
-    clearTimeout(this.#timer);
-    batch(() => {
-      [this.index, this.frame, this.playing] = [index, frame, ""];
-      this.#tables = fold(this.#starts[index], this.chapter.frames.slice(0, frame + 1));
-      this.store.show(this.at, withFacts(this.#tables));
-    });
-  }
-
-  #step(): void {
-    if (this.isChapterOver) return this.#endChapter();
-    if (this.playing === "step" && this.frame === this.#stepEnd) return this.#seek(this.index, this.frame);
+  #advance(): void {
+    const stop = this.#stop;
+    const step = stepAt(this.chapter, stop);
+    // An election's steps replace its animation.
+    if (step && (step.election || stop === this.frame + 1)) return this.#arrive(stop);
     const {
       store,
       chapter: { frames, messages, shown_ms },
@@ -145,6 +188,7 @@ export class Playback {
     const waiting = { reason: { key: "", params: {} }, since: at, due: at + gap };
     batch(() => {
       this.frame = frame;
+      store.past.leave();
       this.#tables = apply(this.#tables, delta);
       store.update({
         at,
@@ -153,14 +197,21 @@ export class Playback {
         pace: { mode: "auto", speed: 1, running_at: speed, paused: false, waiting },
       });
     });
-    this.#after(ms, () => this.#step());
+    const pauses = this.isChapterOver || (frame === stop && this.playing === "step");
+    this.#after(ms, () => (pauses ? this.#arrive(stop) : this.#advance()));
   }
 
-  #endChapter(): void {
-    if (this.playing !== "all" || this.isOver || this.isChoosing) return this.showEnd(this.index);
-    const { length } = localize(this.chapter.caption) + this.chapter.output.map(([, line]) => line).join("");
-    this.#after(Math.min(READING_MS.most, READING_MS.least + length * READING_MS.character), () =>
-      this.open(this.index + 1),
+  /** Show a stop. If the whole replay is playing, go on once there has been time to read. */
+  #arrive(frame: number): void {
+    const playsAll = this.playing === "all";
+    this.seek(this.index, frame);
+    if (!playsAll || this.isOver || this.isChoosing) return;
+    this.playing = "all";
+    const { happened = "", next = "" } = this.narration.caption ?? {};
+    const { length } = happened + next + this.terminal.output.map(([, line]) => line).join("");
+    this.#timer = setTimeout(
+      () => (this.isChapterOver ? this.open(this.index + 1) : this.#advance()),
+      Math.min(READING_MS.most, READING_MS.least + length * READING_MS.character),
     );
   }
 

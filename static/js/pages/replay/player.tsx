@@ -7,14 +7,17 @@ import { useSize } from "../../ui/use-size.ts";
 import { MachinesView } from "../../views/machines-view.tsx";
 import { WHOLE_LAB } from "../../views/stage/view.ts";
 import { t } from "../../words.js";
+import { viewOf } from "../../workspace/loop/step-picture.ts";
 import { ChapterBar } from "./chapter-bar.tsx";
-import { stopsOf } from "./format.ts";
 import type { Playback } from "./playback.ts";
 import styles from "./player.module.css";
+import { stopsOf } from "./stops.ts";
 
 /** A smaller frame shows the same layout scaled down, like a slide. */
 const SLIDE = { width: 1_280, height: 720 };
 const PHONE_MAX_PX = 700;
+/** Longer output gets a whole slide. */
+const LINES_BESIDE_PICTURE = 9;
 
 export function Player({ playback, tryUrl }: { playback: Playback; tryUrl?: string }): VNode {
   const screen = useRef<HTMLDivElement>(null);
@@ -33,14 +36,37 @@ export function Player({ playback, tryUrl }: { playback: Playback; tryUrl?: stri
         )}
         <ChapterBar playback={playback} tryUrl={tryUrl} />
       </div>
+      {playback.isBlank && <div class={styles.blank} data-blank onClick={() => (playback.isBlank = false)} />}
     </div>
   );
 }
 
-function Picture({ playback, isProjected }: { playback: Playback; isProjected: boolean }): VNode {
+/** A slide's picture. Its caption becomes the slide's title. */
+export function Still({ playback }: { playback: Playback }): VNode {
+  return (
+    <div class={`${styles.player} ${styles.still}`}>
+      {(playback.step || playback.terminal.output.length <= LINES_BESIDE_PICTURE) && (
+        <Picture playback={playback} isProjected isStill />
+      )}
+      <Terminal playback={playback} />
+    </div>
+  );
+}
+
+function Picture({
+  playback,
+  isProjected,
+  isStill,
+}: {
+  playback: Playback;
+  isProjected: boolean;
+  isStill?: boolean;
+}): VNode {
   const place = useRef<HTMLDivElement>(null);
   const size = useSize(place);
-  const { store, isChoosing, choices } = playback;
+  const { store, choices, step } = playback;
+  const isChoosing = playback.isChoosing && !isStill;
+  const caption = isStill ? undefined : playback.narration.caption;
   const powerButton = (name: string) =>
     isChoosing &&
     choices.includes(name) && <PowerButton name={name} power="on" onPress={() => playback.choose(name)} />;
@@ -58,6 +84,9 @@ function Picture({ playback, isProjected }: { playback: Playback; isProjected: b
           isRunning={isRunning}
           isProjected={isProjected}
           powerButton={powerButton}
+          hasCaption={!isStill}
+          caption={caption && isChoosing ? { ...caption, next: t("Press a power button to choose a node.") } : caption}
+          {...(step && viewOf(step))}
         />
       )}
     </div>
@@ -67,10 +96,8 @@ function Picture({ playback, isProjected }: { playback: Playback; isProjected: b
 /** Lines that haven't been printed yet keep their room, so that the stage doesn't move during a chapter. */
 function Terminal({ playback }: { playback: Playback }): VNode | null {
   const {
-    chapter: { commands, output },
+    terminal: { commands, output, printed },
     index,
-    at,
-    isChapterOver,
   } = playback;
   if (!output.length) return null;
   return (
@@ -79,8 +106,8 @@ function Terminal({ playback }: { playback: Playback }): VNode | null {
         <kbd key={number}>{line}</kbd>
       ))}
       <samp>
-        {output.map(([printedAt, line], number) => (
-          <span key={number} data-later={(printedAt > at && !isChapterOver) || undefined}>
+        {output.map(([, line], number) => (
+          <span key={number} data-later={number >= printed || undefined}>
             {line}
             {"\n"}
           </span>

@@ -7,7 +7,7 @@ import type { Caption } from "./model/scene.ts";
 import type { View } from "./view.ts";
 
 /** The lab's sentences mark names as code, which is too loud for a headline. */
-const plain = (text: string): string => text.replaceAll("`", "");
+export const plain = (text: string): string => text.replaceAll("`", "");
 
 /** A long caption gets smaller text instead of another line, which would move the picture's buttons. */
 function shrinkToFit(place: HTMLElement): void {

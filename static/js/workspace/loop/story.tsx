@@ -2,32 +2,25 @@
 
 import { batch, effect } from "@preact/signals";
 import type { VNode } from "preact";
-import type { ElectionBeat } from "../../core/beats.ts";
-import { timersOf } from "../../core/elections.ts";
 import { labUrl } from "../../core/lab.ts";
 import type { Moment } from "../../core/past.ts";
 import { sendAndWait } from "../../core/requests.ts";
-import type { State } from "../../core/rows.ts";
 import { phone } from "../../core/screen.ts";
 import { tracked } from "../../core/signals.ts";
 import { apply } from "../../state/fold.js";
 import type { Caption } from "../../views/stage/model/scene.ts";
-import type { CaptionAction, Setup } from "../../views/stage/view.ts";
+import type { CaptionAction } from "../../views/stage/view.ts";
 import { t } from "../../words.js";
 import type { Evidence } from "../story/causes.tsx";
 import { report } from "../tools.tsx";
 import type { Loop } from "./loop.ts";
 import type { Narrator } from "./narrator.ts";
+import { momentOf, type StepPicture, viewOf } from "./step-picture.ts";
 import { type Phase, StoryBar } from "./story-bar.tsx";
 
-const BALLOT_MS = 1_200;
-const ELECTION: Setup = { layers: ["caption", "control-plane", "members", "leaders", "election"] };
-
-interface Step extends Phase {
+interface Step extends Phase, StepPicture {
   at: number;
   sentences: string[];
-  light: string[];
-  election: Omit<ElectionBeat, "id" | "ms" | "timers"> | null;
   evidence: Evidence;
   delta: Parameters<typeof apply>[1];
 }
@@ -44,10 +37,9 @@ export async function tellStory(loop: Loop, caption: Caption): Promise<boolean> 
 
 function momentsOf(steps: Step[]): Moment[] {
   let tables = {};
-  return steps.map(({ at, delta, election }, index) => {
-    const state: State = (tables = apply(tables, delta));
-    const timers = timersOf(Object.entries(state.member ?? {}), steps[index - 1]?.at ?? at, at);
-    return { at, state, beat: election && { ...election, timers, id: -1 - index, ms: BALLOT_MS } };
+  return steps.map((step, index) => {
+    tables = apply(tables, step.delta);
+    return momentOf(step, index, tables, (steps[index - 1] ?? step).at, step.at);
   });
 }
 
@@ -88,15 +80,13 @@ class Story implements Narrator {
   }
 
   get picture(): Narrator["picture"] {
-    const { sentences, level, light, election, evidence } = this.steps[this.#index];
+    const { sentences, level, evidence } = this.steps[this.#index];
     const openEvidence = { label: t("Evidence"), onClick: () => this.loop.session.explain(evidence) };
     return {
-      light,
-      hasSpotlight: !election,
+      ...viewOf(this.steps[this.#index]),
       caption: { level, happened: sentences[0], next: sentences[1] ?? "", claims: [] },
       // Present has no panel for the evidence.
       captionActions: () => (document.body.dataset.view === "projector" ? [] : [openEvidence]),
-      ...(election && { setup: ELECTION }),
     };
   }
 

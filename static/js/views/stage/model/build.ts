@@ -18,7 +18,8 @@ export function buildScene(given: View): Scene {
   const { store, setup } = given;
   const view = store.hasDetails ? { ...given, setup: { ...setup, layers: [...setup.layers, ...DETAILS] } } : given;
   const empty = { traffic: buildTraffic(view), heading: [], workloads: [], cards: [], cables: [], rows: [], zones: [] };
-  if (Object.keys(store.table("server")).length) return { ...empty, resource: "memory", ...buildServers(view) };
+  if (Object.keys(store.table("server")).length)
+    return { ...empty, resource: "memory", caption: view.caption, ...buildServers(view) };
   const resource = findShortage(store)?.resource ?? (has(view, "memory") ? "memory" : "cpu");
   const toBlock = blockMaker(view, resource);
   const control = has(view, "control-plane") ? buildPlane(view) : undefined;

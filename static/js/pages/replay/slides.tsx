@@ -1,0 +1,58 @@
+// Draws a slide for each of a replay's stops.
+
+import { render } from "preact";
+import { ink } from "../../ink.js";
+import type { Slide, SlideSource } from "../../replays/slide.ts";
+import { plain } from "../../views/stage/caption.tsx";
+import { stopwatch, t } from "../../words.js";
+import { capture } from "./capture.ts";
+import { localize } from "./format.ts";
+import type { Playback } from "./playback.ts";
+import { Still } from "./player.tsx";
+import { hasNews, stopsOf } from "./stops.ts";
+
+const join = (separator: string, ...texts: (string | undefined)[]) => texts.filter(Boolean).join(separator);
+
+export function slidesOf(playback: Playback, root: Element): SlideSource {
+  async function draw(index: number, frame: number): Promise<Slide> {
+    // A new picture has nothing left over from the last one, and starts with its traffic under way.
+    render(null, root);
+    playback.seek(index, frame);
+    render(<Still playback={playback} />, root);
+    return { picture: await capture(root), ...describe(playback, Boolean(root.querySelector("[data-stage]"))) };
+  }
+  return {
+    title: document.title,
+    colors: { background: ink("stage"), title: ink("text"), subtitle: ink("muted") },
+    slides: playback.chapters.flatMap((chapter, index) => stopsOf(chapter).map((frame) => () => draw(index, frame))),
+  };
+}
+
+/** Without an author's caption or a story, a chapter is about its command. The lab's news comes second, if it has any. */
+function headingsOf({ chapter, step, terminal, narration: { caption } }: Playback): string[] {
+  const command = terminal.commands[0]?.[1].split("\n")[0];
+  const isAboutCommand = !hasNews(caption) || (terminal.output.length > 0 && !chapter.starts_story);
+  if (command && isAboutCommand && !step && !localize(chapter.caption))
+    return [command, hasNews(caption) ? plain(caption!.happened) : ""];
+  return caption ? [caption.happened, caption.next].map(plain) : [document.title, ""];
+}
+
+function describe(playback: Playback, hasDiagram: boolean): Omit<Slide, "picture"> {
+  const { terminal, narration, step, elapsed } = playback;
+  const [title, subtitle] = headingsOf(playback);
+  const commands = terminal.commands.map(([, line]) => `$ ${line}`);
+  const transcript = [...commands, ...terminal.output.slice(0, terminal.printed).map(([, line]) => line)].join("\n");
+  const explanation = plain(join(" ", ...narration.explanation));
+  return {
+    title,
+    subtitle,
+    altText: hasDiagram ? join(" ", t("A diagram of the cluster."), explanation || title) : transcript,
+    notes: join(
+      "\n\n",
+      explanation,
+      transcript,
+      step && t("To see this on a real cluster: {command}", { command: step.evidence }),
+      t("Time since the start: {time}", { time: stopwatch(elapsed) }),
+    ),
+  };
+}
