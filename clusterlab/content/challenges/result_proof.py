@@ -55,7 +55,10 @@ class ResultCheck:
             delays = DELAYS if not is_quick and (is_main or score) else DELAYS[:1]
             for seconds, later in later_verdicts(task, untouched.lab, meter.lab, before, delays):
                 if later != first:
-                    yield place, f"Tested at once, this {first}. After {seconds:g} s, it {later}."
+                    yield (
+                        place,
+                        f"Tested immediately, this {first}. After {seconds:g} s, it {later}.",
+                    )
 
     def find_mistakes(self) -> Iterator[tuple[Place, str]]:
         """Yield what is wrong with the variant's result and trade-off."""

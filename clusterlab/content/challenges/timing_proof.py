@@ -1,4 +1,4 @@
-"""Timing tester: a verdict is the same whether the learner asks for it at once or a while later."""
+"""Timing tester: a verdict is the same whether the learner asks for it immediately or a while later."""
 
 from collections.abc import Iterator, Sequence
 

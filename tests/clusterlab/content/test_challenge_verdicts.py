@@ -64,5 +64,5 @@ def test_the_prover_reports_a_verdict_that_depends_on_the_moment():
     assert list(find_mistakes(task, grades, grader=results.grade)) == []
 
     assert list(results.find_luck(list(grades), is_quick=True)) == [
-        (("solution",), "Tested at once, this passes. After 63.7 s, it fails.")
+        (("solution",), "Tested immediately, this passes. After 63.7 s, it fails.")
     ]

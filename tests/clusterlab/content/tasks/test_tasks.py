@@ -14,6 +14,7 @@ from clusterlab.content.tasks.schema import LEVELS, TOPICS
 pytestmark = pytest.mark.slow
 
 FOLDERS = registry.task_folders(registry.TASKS_DIR)
+HARM_SAMPLES = ("deploy-an-app", "incident-5")
 each_task = pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
 
 
@@ -60,8 +61,13 @@ def test_a_task_grades_its_solutions_as_stated(folder):
     assert proof.prove_task(folder, lambda line: None, seeds, tries_harms=False) == []
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", [*(each.name for each in FOLDERS), *incident_names()])
+@pytest.mark.parametrize(
+    "name",
+    [
+        pytest.param(name, marks=() if name in HARM_SAMPLES else pytest.mark.soak)
+        for name in (*(each.name for each in FOLDERS), *incident_names())
+    ],
+)
 def test_no_harmful_change_passes(name):
     assert list(proof.try_harms(registry.find_task(name, 1))) == []
 
