@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from clusterlab.accounts.visitors import HANGUL_TO_LATIN
 from tests.support.browser.classroom import Classroom
+from tests.support.browser.known_variant import use_selector_fault
 from tests.support.browser.learner import Learner
 from tests.support.browser.visitor import ALL_PANELS, PHONE, Visit
 from tests.support.server.running import Site
@@ -140,6 +141,7 @@ def check_the_score_leads_to_the_checks_without_covering_them(visitor):
 def test_a_learner_solves_a_task_with_a_hint_and_live_checks(visit: Visit) -> None:
     visitor = visit(bypass_csp=True)
     page = visitor.page
+    use_selector_fault(visitor.site)
     page.goto(visitor.submit("/tasks/start", mode="practice", task="fix-a-service"))
     task = page.get_by_role("region", name="Fix a Service")
     expect(task.locator("#task-text > p code")).to_have_count(4)

@@ -12,6 +12,7 @@ from tests.lms.process import BROWSER_FLAGS, Lms, lms_and_site, setup_path
 from tests.lms.tls import OTHER_HOST
 from tests.support.browser.chromium import CHROMIUM_FLAGS
 from tests.support.browser.evidence import TabLog, tab_logs
+from tests.support.browser.known_variant import use_selector_fault
 from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.browser.visitor import Visitor
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
@@ -93,6 +94,7 @@ def test_a_task_goes_from_the_lms_to_a_student_and_its_score_comes_back(
     page.goto(f"{elsewhere}/frame?url={lms.url}/cookie")
     expect(frame.locator("body")).to_have_text("No cookie")
 
+    use_selector_fault(site)
     register(page, lms, site)
     page.context.clear_cookies()
 

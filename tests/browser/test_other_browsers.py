@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.browser.evidence import tab_logs
+from tests.support.browser.known_variant import use_selector_fault
 from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.browser.visitor import LAB_CONTROL
 from tests.support.browser.webdriver import ENTER, Driver, launch
@@ -127,6 +128,7 @@ def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
     driver.open(f"{site.url}/lesson/a-node-dies")
     start_a_lesson(driver)
 
+    use_selector_fault(site)
     driver.open(f"{site.url}/tasks")
     solve_a_task(driver)
     check_a_failure_would_leave_evidence(driver, tmp_path / "tab")

@@ -5,6 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, expect
 
+from tests.support.browser.known_variant import use_selector_fault
 from tests.support.browser.learner import Learner
 from tests.support.browser.visitor import Visit, Visitor
 
@@ -180,6 +181,7 @@ def test_a_cluster_is_explored_loses_a_node_and_then_grows(visit: Visit) -> None
 def test_a_task_gets_neither_a_caption_nor_a_countdown(visit: Visit) -> None:
     visitor = visit()
     page = visitor.page
+    use_selector_fault(visitor.site)
     page.goto(visitor.submit("/tasks/start", mode="practice", task="fix-a-service"))
     page.get_by_role("tab", name="Cluster").click()
     worker = page.locator("[data-node=worker-1]")

@@ -22,6 +22,7 @@ from tests.support.browser.course_pages import (
     press,
     sign_in,
 )
+from tests.support.browser.known_variant import use_selector_fault
 from tests.support.browser.visitor import Visit, Visitor
 
 pytestmark = pytest.mark.slow
@@ -71,6 +72,7 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     instructor = visit(scheme="light", bypass_csp=True)
     laptop, desktop = visit(bypass_csp=True), visit(bypass_csp=True)
     page = instructor.page
+    use_selector_fault(instructor.site)
     instructor.sign_in_to_teach()
     page.locator(".account-name").click()
     check_on_a_phone(instructor)

@@ -13,6 +13,7 @@ from django.utils import translation
 
 import clusterlab.clock
 from clusterlab.classroom import limits as class_limits
+from clusterlab.content import variants
 from clusterlab.runtime import keys, limits
 from tests.support.server.fake_clock import FakeClock
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
@@ -57,6 +58,12 @@ def slow_work_in_transactions(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[
     yield offenses
     if offenses:
         pytest.fail(offenses[0], pytrace=False)
+
+
+@pytest.fixture(autouse=True)
+def original_cases(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Leave out `added_cases`, so that the same two commands solve every attempt at Fix a Service."""
+    monkeypatch.setattr("clusterlab.content.tasks.registry.NEW_SEEDS", range(1, variants.SEEDS))
 
 
 @pytest.fixture(autouse=True)

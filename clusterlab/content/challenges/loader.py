@@ -57,7 +57,7 @@ def variant_key(lesson: Lesson, task: Task) -> str:
     general = _read_definition(challenge_folder(lesson))
     if not isinstance(general, Definition):
         raise InvalidContent(relative_to_lesson(lesson, general))
-    position = variants.pick_case(len(general.cases), task.seed, task.name)
+    position = variants.pick_case(len(general.cases_for(task.seed)), task.seed, task.name)
     case = general.cases[position] if general.cases else {}
     best = variants.fill(general.tradeoff.best, case) if general.tradeoff else ""
     choices = (task.variables[name] for name in variants.PLACEHOLDER.findall(best))

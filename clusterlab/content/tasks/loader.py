@@ -34,7 +34,8 @@ def load_task(
     """
     name = task_name(folder)
     reader, general = read_definition(folder)
-    picked = variants.pick_variables(general.cases, general.choices, seed, name) | (variables or {})
+    picked = variants.pick_variables(general.cases_for(seed), general.choices, seed, name)
+    picked |= variables or {}
     content = variants.fill_all(msgspec.to_builtins(general), picked) | {"cases": [], "choices": {}}
     definition = msgspec.convert(content, Definition)
     files = variants.fill_all(_read_other_files(folder, reader.problems), picked)

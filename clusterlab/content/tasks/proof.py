@@ -11,7 +11,7 @@ from clusterlab.content.tasks.loader import load_task, read_definition, task_nam
 from clusterlab.content.tasks.registry import source_of
 from clusterlab.content.tasks.sandbox import SetupFailed, open_sandbox, prepare_lab
 from clusterlab.content.tasks.schema import COST, Task
-from clusterlab.content.variants import pick_variables
+from clusterlab.content.variants import NEW_SEEDS, pick_case
 from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.lab.genesis import Genesis
@@ -32,8 +32,9 @@ def prove_task(
     """Test the first seeds of a task. By default, test one seed for each of its cases, and at least two."""
     say(f"\n{folder.name}")
     try:
-        reader, _ = read_definition(folder)
-        chosen = range(1, seeds + 1) if seeds else seeds_for_cases(folder)
+        reader, general = read_definition(folder)
+        first = NEW_SEEDS.start if general.added_cases else 1
+        chosen = range(first, first + seeds) if seeds else seeds_for_cases(folder)
         tasks = [load_task(folder, seed, source_of(folder)) for seed in chosen]
     except InvalidContent as mistakes:
         return mistakes.problems
@@ -57,10 +58,10 @@ def prove_task(
 
 def seeds_for_cases(folder: Folder) -> list[int]:
     """Return the first seed that picks each case of a task. There are always at least two seeds."""
-    cases = [{"case": str(each)} for each in range(len(read_definition(folder)[1].cases))]
-    name, first = task_name(folder), dict[str, int]()
-    for seed in range(1, SEEDS_SEARCHED + 1):
-        first.setdefault(str(pick_variables(cases, {}, seed, name)), seed)
+    general = read_definition(folder)[1]
+    name, first = task_name(folder), dict[int, int]()
+    for seed in (*range(1, SEEDS_SEARCHED + 1), *NEW_SEEDS[:SEEDS_SEARCHED]):
+        first.setdefault(pick_case(len(general.cases_for(seed)), seed, name), seed)
     return list(first.values()) if len(first) > 1 else [1, 2]
 
 

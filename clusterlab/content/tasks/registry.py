@@ -7,7 +7,7 @@ from pathlib import Path
 
 from django.conf import settings
 
-from clusterlab.content import limits, variants
+from clusterlab.content import limits
 from clusterlab.content.files import (
     CHALLENGE_FOLDER,
     LESSON_FILE,
@@ -21,6 +21,7 @@ from clusterlab.content.tasks.incident import incident_names, load_incident
 from clusterlab.content.tasks.loader import load_general_text, load_task
 from clusterlab.content.tasks.schema import BUNDLED, SCHOOL, Task, TaskText
 from clusterlab.content.tasks.survival import rules_of
+from clusterlab.content.variants import NEW_SEEDS
 from clusterlab.runtime.storage import build_cache
 from clusterlab.transactions import unlocked
 
@@ -114,7 +115,7 @@ def general_text(name: str, language: str) -> tuple[Task, TaskText] | None:
 
 def new_seed() -> int:
     """Return the seed for a new variant."""
-    return 1 + secrets.randbelow(variants.SEEDS - 1)
+    return secrets.choice(NEW_SEEDS)
 
 
 def _load(folder: Path, seed: int, variables: dict[str, str] | None = None) -> Task:

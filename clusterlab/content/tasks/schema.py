@@ -4,6 +4,7 @@ from django.utils.translation import gettext_noop
 
 from clusterlab.content.lessons.schema import Condition, LabSetup, Span
 from clusterlab.content.texts import Section
+from clusterlab.content.variants import NEW_SEEDS
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE
 
@@ -167,6 +168,12 @@ class Definition(Record):
     """The period of a timer that affects the checks, such as a heartbeat. They always start at the same point in it."""
     healthy: list[str] | None = None
     """The apps that have to stay healthy. Any list, even an empty one, turns on the shared checks."""
+    added_cases: int = 0
+    """How many cases at the end are only for `NEW_SEEDS`. A lesson's challenge stores its seed, but not its case."""
+
+    def cases_for(self, seed: int) -> list[dict[str, str]]:
+        """Return the cases that a seed picks from."""
+        return self.cases if seed in NEW_SEEDS else self.cases[: len(self.cases) - self.added_cases]
 
 
 class TaskText(Record):

@@ -34,6 +34,10 @@ def validate_variables(reader: YamlReader, definition: Definition) -> None:
     for name, values in definition.choices.items():
         if not values:
             reader.wrong(f'"{name}" has no values. List at least one.', "choices", name)
+    if definition.added_cases and not 0 < definition.added_cases < len(definition.cases):
+        reader.wrong(
+            "Use fewer added_cases than there are cases, or remove this key.", "added_cases"
+        )
     names = {*definition.choices, *(name for case in definition.cases for name in case)}
     for name in sorted(names):
         if not re.fullmatch("[a-z]+", name):

@@ -29,7 +29,7 @@ def test_a_near_miss_explains_a_failed_check(task, start):
 
     assert result.points == 2
     assert result.checks["endpoints"].values == {"count": "2"}
-    assert result.checks["request"].found == "no-response"
+    assert result.checks["request"].found == "target-port"
     assert result.checks["request"].values["ports"] == "9000 → 9000"
 
 

@@ -40,7 +40,7 @@ from tests.support.server.fake_clock import FakeClock
 from tests.support.server.lab_sockets import connect, first_answer
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-ANSWERS = re.compile(b"set selector service|Fix the selector first|Which port do the containers")
+ANSWERS = re.compile(b"set selector service|Fix the endpoints first|Which port do the containers")
 """Parts of the task's solution, its explanation and its last hint."""
 PARAMETER = re.compile(r"<(?:\w+:)?(\w+)>")
 RULES = {"attempts_max": 3, "checks_max": 5, "hides_solutions": True}

@@ -175,7 +175,7 @@ def test_a_task_shows_its_variant_and_opens_copies_of_its_cluster():
     run_jobs("tasks")
     page = cell.client.get(cell.url).text
     assert row.link_id not in page
-    assert f"Fix the {row.task.variables['app']} Service" in words(page)
+    assert f"Get the {row.task.variables['app']} Service" in words(page)
     assert "".join(
         each[1] for each in describe_checks(learner.row.task, learner.row.grade, "en")[0]["found"]
     ) in words(page)
