@@ -16,8 +16,8 @@ from clusterlab.authoring.models import NAME_PREFIX, Revision
 from clusterlab.content.files import MemoryFolder
 from clusterlab.content.problems import InvalidContent
 from clusterlab.content.tasks import registry as installed
-from clusterlab.content.tasks.loader import load_general_text, load_task, read_definition
-from clusterlab.content.tasks.schema import AUTHORED, Task, TaskText
+from clusterlab.content.tasks.loader import load_task, read_definition
+from clusterlab.content.tasks.schema import AUTHORED, Task
 from clusterlab.content.variants import fill_all
 
 log = logging.getLogger(__name__)
@@ -33,16 +33,6 @@ def find_task(name: str, seed: int, variables: dict[str, str] | None = None) -> 
     if not is_authored(name):
         return installed.find_task(name, seed, variables)
     return next((_load(each, seed, variables) for each in _published([name])), None)
-
-
-def general_text(name: str, language: str) -> tuple[Task, TaskText] | None:
-    """Return a sample variant of an authored or installed task, and a text that describes all its variants."""
-    if not is_authored(name):
-        return installed.general_text(name, language)
-    for folder in _published([name]):
-        if sample := _sample(folder):
-            return sample, load_general_text(folder, sample, language)
-    return None
 
 
 def sample_tasks(names: Iterable[str], authors: Iterable[int] = ()) -> list[Task]:

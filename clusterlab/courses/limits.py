@@ -98,6 +98,8 @@ LOG_ROWS_MAX = 100
 """Entries on one page of a course's change log."""
 MISCONCEPTIONS_MAX = 12
 """Misconceptions on a course's Insights page."""
+CAUSES_PER_TASK_MAX = 3
+"""Mistakes from one task on the Insights page. The assignment's results have the rest."""
 NOTE_CHARACTERS_MAX = 2_000
 """The note that explains an override."""
 EXTENSION_DAYS_MAX = 1_000

@@ -14,7 +14,7 @@ from django.db import models
 from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, new_id
 from clusterlab.courses import dates, limits
-from clusterlab.practice.models import Attempt
+from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime.models import Link, new_secret
 
 INSTRUCTOR, ASSISTANT = "instructor", "assistant"
@@ -359,6 +359,23 @@ class LessonRecord(models.Model):
         """There is one for each student and lesson."""
 
         constraints = (models.UniqueConstraint(fields=("student", "lesson"), name="record_once"),)
+
+
+class FirstTry(models.Model):
+    """A student's first grade in an assigned task or a lesson's challenge, which later grades would overwrite."""
+
+    task = models.OneToOneField(
+        AttemptTask, on_delete=models.CASCADE, null=True, related_name="first_try"
+    )
+    record = models.OneToOneField(
+        LessonRecord, on_delete=models.CASCADE, null=True, related_name="first_try"
+    )
+    edition = models.PositiveSmallIntegerField(default=0)
+    seed = models.BigIntegerField(default=0)
+    """With `edition`, it identifies a challenge's variant. A task stores its own."""
+    result: Any = models.JSONField()
+    cluster = models.BinaryField(null=True)
+    """The snapshot that was graded, if it was the class's first example of one of its causes."""
 
 
 class Meeting(models.Model):

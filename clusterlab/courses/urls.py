@@ -17,6 +17,7 @@ from clusterlab.courses.views import (
     merge,
     people,
     plan,
+    results,
     roster_import,
     sign_in,
     staff,
@@ -27,6 +28,7 @@ from clusterlab.courses.views import (
 
 STAFF, STUDENT = "teach/courses/<slug:course_id>", "courses/<slug:course_id>"
 GRADE = f"{STAFF}/grades/<int:student_id>/<int:assignment_id>"
+RESULTS = f"{STAFF}/assignments/<int:assignment_id>/results"
 
 urlpatterns = [
     # Courses and their settings.
@@ -79,6 +81,9 @@ urlpatterns = [
     path(STAFF, gradebook.gradebook, name="course-grades"),
     path(f"{STAFF}/insights", gradebook.insights),
     path(f"{STAFF}/log", gradebook.log),
+    path(RESULTS, results.show_results),
+    path(f"{RESULTS}/example", results.open_example),
+    path(f"{RESULTS}/example/<slug:lab_id>", results.show_example),
     path(GRADE, grades.grade),
     path(f"{GRADE}/override", grades.override),
     path(f"{GRADE}/excuse", grades.excuse),

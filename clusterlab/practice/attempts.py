@@ -15,6 +15,7 @@ from django.utils.translation import gettext, override
 from clusterlab import clock
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks, describe_cost
 from clusterlab.content.tasks.schema import Task
 from clusterlab.lessons import solutions
@@ -231,6 +232,8 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         # An exam that withholds the hints always withholds the solution too.
         hints_withheld = withheld and solutions.why_hints_withheld(row.task)
         protected = withheld and solutions.why_protected(attempt.person_id, row.task)
+        if protected:
+            grade = keep_symptoms(row.task, grade)
         hints = check_limit.list_hints(row, assigned, bool(protected)) if has_help else []
         attempts_note = assigned.describe_attempts(row.name) if assigned else ""
         if row.status == FAILED and row.graded_seq is None:

@@ -13,6 +13,7 @@ from django.views.decorators.http import require_safe
 
 from clusterlab import clock
 from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks, describe_cost
 from clusterlab.content.tasks.incident import incident_names
 from clusterlab.content.tasks.registry import all_tasks, listed_tasks
@@ -102,8 +103,8 @@ def _offer_solutions(person_id: int, tasks: list[AttemptTask], cards: list[dict[
     reasons = solutions.why_each_withheld(person_id, [row.task for row in tasks])
     for row, card, reason in zip(tasks, cards, reasons, strict=True):
         card["withheld"] = reason
-        if reason and card["has_lab"]:
-            card["has_lab"] = not solutions.why_protected(person_id, row.task)
+        if reason and solutions.why_protected(person_id, row.task):
+            card |= task_card(row, hides_causes=True) | {"has_lab": False}
     _record_views([row for row, reason in zip(tasks, reasons, strict=True) if not reason])
 
 
@@ -118,10 +119,11 @@ def _record_views(rows: list[AttemptTask]) -> None:
     AttemptTask.objects.filter(pk__in=unseen).update(solution_seen_at=now)
 
 
-def task_card(entry: AttemptTask) -> dict[str, Any]:
+def task_card(entry: AttemptTask, hides_causes: bool = False) -> dict[str, Any]:
     """Return what practice/results_task.html shows about one task."""
     task, language = entry.task, get_language()
-    checks = describe_checks(entry.task, entry.grade, language)
+    grade = keep_symptoms(task, entry.grade) if hides_causes else entry.grade
+    checks = describe_checks(task, grade, language)
     if entry.status != GRADED:
         # An earlier grade may describe a lab that the learner changed afterward.
         checks = [each | {"passed": None, "found": None} for each in checks]

@@ -140,6 +140,7 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     expect(laptop.page.locator("#inspector [data-part=cause]")).to_have_text(
         "Requests to this Service fail."
     )
+    expect(laptop.page.get_by_text("Download as YAML")).to_have_count(0)
     laptop.page.get_by_role("tab", name="Task", exact=True).click()
     fix_selector(laptop, namespace, app)
     press(laptop.page, "Check now (5 left)")
@@ -213,6 +214,7 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     follow(page, "Change log")
     expect(page.locator(".change-list li").first).to_contain_text("Shown during office hours.")
     follow(page, "Insights")
+    expect(page.locator(".findings h3").first).to_contain_text("targetPort doesn't match")
     check_on_a_phone(instructor)
 
     page.get_by_text("Download CSV").click()

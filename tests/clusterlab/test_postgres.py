@@ -48,6 +48,7 @@ COURSES = [
     "courses/assignments/test_rules.py::test_an_open_exam_withholds_solutions_before_start_without_revealing_its_tasks",
     "courses/views/test_grade_page.py::test_an_override_is_logged_once_and_can_be_removed",
     "courses/grades/test_gradebook.py::test_misconceptions_come_from_predictions_and_checks",
+    "courses/test_insights.py::test_a_challenges_first_mistake_outlasts_its_run",
     "courses/roster/test_merge.py::test_the_preview_changes_nothing_and_the_merge_keeps_the_work_of_both",
     "courses/roster/test_roster_import.py::test_importing_again_updates_students_and_keeps_their_links",
     "courses/roster/test_sign_in.py::test_every_device_is_the_same_person_and_brings_its_progress",

@@ -5,6 +5,7 @@ from typing import Any
 
 from django.utils.translation import gettext, gettext_noop, override, pgettext
 
+from clusterlab.content.tasks.causes import UNEXPLAINED
 from clusterlab.content.tasks.grader import CheckResult, Grade
 from clusterlab.content.tasks.schema import (
     COST,
@@ -58,8 +59,10 @@ def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict
         )
         if task.definition.survival and check.unchanged and not check.points:
             described[-1]["is_rule"] = True
-        if result and result.defeat:
-            lesson = next((LESSONS[each.key] for each in result.defeat if each.key in LESSONS), "")
+        if result and (result.defeat or result.failure):
+            lesson = next(
+                (LESSONS[each.key] for each in result.defeat or () if each.key in LESSONS), ""
+            )
             described[-1] |= {"failure": result.failure or "", "lesson": lesson}
     for name, result in grade.checks.items() if grade else ():
         if name in GOALS and name not in task.definition.checks:
@@ -126,8 +129,15 @@ def describe_required(task: Task, language: str) -> list[Text]:
 def _explain(check_name: str, check: Check, section: Section, result: CheckResult) -> Text:
     if check_name == STILL_WORKS and result.passed and result.values == {"broken": ""}:
         return [["text", gettext("Everything else still works.")]]
+    if result.found == UNEXPLAINED and not result.mistake:
+        return [
+            [
+                "text",
+                gettext("This check didn’t pass. In graded work, finding out why is up to you."),
+            ]
+        ]
     if result.defeat:
-        return _explain_defeat(result.defeat)
+        return describe_reasons(result.defeat)
     values = {
         name: re.sub(r"\b0\b", gettext("no response"), value)
         if STATUS_CODE.search(check.values.get(name, ""))
@@ -150,7 +160,8 @@ def _fill_sentence(sentence: str, values: dict[str, str]) -> Text:
     ]
 
 
-def _explain_defeat(reasons: list[Reason]) -> Text:
+def describe_reasons(reasons: list[Reason]) -> Text:
+    """Put the engine's reasons into words, in the active language."""
     sentence = Wording(gettext).sentence
     text = " ".join(sentence(e) + (":" if e.key.startswith("chaos-title") else "") for e in reasons)
     return [["code" if n % 2 else "text", part] for n, part in enumerate(text.split("`")) if part]

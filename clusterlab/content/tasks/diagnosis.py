@@ -8,10 +8,14 @@ from functools import cached_property, lru_cache
 
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import FOUND, MISPLACED, MISSING, STUCK_ROLLOUT, Check, Task
+from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.lab.conditions.facts import key_of
+from simulation.projection.deltas import Row
+from simulation.projection.dirty_set import DirtySet
+from simulation.projection.problems.table import ProblemTable
 from simulation.scenarios.runner import Runner, Snapshot, TooMuchWork
 from simulation.scenarios.script import ScriptError
 
@@ -29,6 +33,8 @@ LOOKUP = re.compile(
 )
 INSIDE_POD = re.compile(r"\b(?:env|log)\(|\bfile\([^()]*,| exec ")
 OBSERVATION = re.compile(r"\b(?:env|file|log|request)\(")
+NAMED = re.compile(r'\b(?:deployment|pods|request|service)\("([^"]+)"')
+FROM_OUTSIDE = re.compile(r'\brequest\("[^"]+"\)')
 ANY_NAME_WORKS = (
     "LimitRange",
     "NetworkPolicy",
@@ -71,6 +77,28 @@ class Diagnosis:
         if found == FOUND or OBSERVATION.search(check.near[found]):
             return self._find_stuck_rollout(check)
         return None
+
+    def find_problem(self, check: Check) -> Reason | None:
+        """Return the lab's first problem with an object that a check names, or on the way of its request."""
+        words = set(re.findall(r"[\w-]+", " ".join(NAMED.findall(f"{check.given} {check.expect}"))))
+        for row in self._problems if words else ():
+            keys = row["object"]["key"], row["app"], row["service"]
+            is_named = any(key.rpartition("/")[2] in words for key in keys)
+            if is_named or (
+                row["at"] in ("source", "service") and FROM_OUTSIDE.search(check.expect)
+            ):
+                # PostgreSQL can't store NUL, and a problem may quote a container's log.
+                params = {
+                    name: value.replace("\0", "") if isinstance(value, str) else value
+                    for name, value in row["reason"]["params"].items()
+                }
+                return Reason(row["reason"]["key"], params)
+        return None
+
+    @cached_property
+    def _problems(self) -> list[Row]:
+        rows = ProblemTable().read(self._final.lab.world, DirtySet(is_all=True))
+        return list(rows.values())
 
     def _find_absent(self, check: Check, after: Runner) -> list[Ref]:
         """Return the objects that the task names and the check needs, but that don't exist."""

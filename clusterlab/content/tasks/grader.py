@@ -48,6 +48,8 @@ class CheckResult(Record):
     """What the chaos test found. It takes the place of the task's own text."""
     failure: str | UnsetType = UNSET
     """The ID of the failure that shows the defeat."""
+    problem: Reason | UnsetType = UNSET
+    """What the lab itself diagnoses, if nothing else explains the failure. Only instructors' pages show it."""
 
 
 class Grade(Record):
@@ -190,7 +192,9 @@ def _run_check(
     found = FOUND if passed else next(near, FOUND)
     values = {name: _format(_read(sandbox, source)) for name, source in check.values.items()}
     mistake = None if passed else diagnosis.explain(check, found, sandbox)
-    return CheckResult(passed, found, values, mistake)
+    is_unexplained = check.points and not passed and not mistake and found == FOUND
+    problem = diagnosis.find_problem(check) if is_unexplained else None
+    return CheckResult(passed, found, values, mistake, problem=problem or UNSET)
 
 
 def _guarded(sandbox: Runner, check: Check) -> list[Any]:

@@ -34,7 +34,9 @@ def load_task(
     """
     name = task_name(folder)
     reader, general = read_definition(folder)
-    picked = variants.pick_variables(general.cases_for(seed), general.choices, seed, name)
+    # A case's values can contain a choice that is overridden.
+    choices = general.choices | {key: [value] for key, value in (variables or {}).items()}
+    picked = variants.pick_variables(general.cases_for(seed), choices, seed, name)
     picked |= variables or {}
     content = variants.fill_all(msgspec.to_builtins(general), picked) | {"cases": [], "choices": {}}
     definition = msgspec.convert(content, Definition)
@@ -76,13 +78,6 @@ def _read_other_files(folder: Folder, problems: list[Problem]) -> dict[str, str]
     return read_files(paths, problems)
 
 
-def load_general_text(folder: Folder, task: Task, language: str) -> TaskText:
-    """Return a task's text with each variable's name, such as ‹app›, in place of its value."""
-    names = {name: f"‹{name}›" for name in task.variables}
-    (text,) = read_texts(folder, [task.only_in or language], names, []).values()
-    return _text(*text, names)
-
-
 def read_definition(folder: Folder) -> tuple[YamlReader, Definition]:
     """Return task.yaml with its placeholders, and the reader that knows its line numbers."""
     content = read_from(folder, TASK_FILE)
@@ -115,4 +110,9 @@ def _text(title: str, root: Section, variables: dict[str, str]) -> TaskText:
         solution=Section(solution.line, [*cause.text, *solution.text], items=solution.items),
         result=root.parts.get("result"),
         tradeoff=root.parts.get("tradeoff"),
+        mistakes={
+            code: part.text[0]
+            for heading, part in root.parts.get("mistakes", Section(0)).parts.items()
+            for code in heading.split()
+        },
     )

@@ -18,8 +18,8 @@ from clusterlab.content.files import (
 from clusterlab.content.lessons.loader import SCHOOL_FOLDER_NAME
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.incident import incident_names, load_incident
-from clusterlab.content.tasks.loader import load_general_text, load_task
-from clusterlab.content.tasks.schema import BUNDLED, SCHOOL, Task, TaskText
+from clusterlab.content.tasks.loader import load_task
+from clusterlab.content.tasks.schema import BUNDLED, SCHOOL, Task
 from clusterlab.content.tasks.survival import rules_of
 from clusterlab.content.variants import NEW_SEEDS
 from clusterlab.runtime.storage import build_cache
@@ -102,15 +102,6 @@ def find_task(name: str, seed: int, variables: dict[str, str] | None = None) -> 
     except InvalidContent as mistakes:
         log.error("Skipping task %s:\n%s", name, mistakes)
         return None
-
-
-def general_text(name: str, language: str) -> tuple[Task, TaskText] | None:
-    """Return a sample variant of a task, and a text that describes all its variants."""
-    folder = _folders().get(name)
-    sample = _sample(folder) if folder else None
-    if folder is None or not isinstance(sample, Task):
-        return None
-    return sample, load_general_text(folder, sample, language)
 
 
 def new_seed() -> int:

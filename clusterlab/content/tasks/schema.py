@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_noop
 
 from clusterlab.content.lessons.schema import Condition, LabSetup, Span
-from clusterlab.content.texts import Section
+from clusterlab.content.texts import Section, Text
 from clusterlab.content.variants import NEW_SEEDS
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE
@@ -192,6 +192,8 @@ class TaskText(Record):
     """The headline, with the part "label"."""
     tradeoff: Section | None = None
     """The invitation to try again, with the part "label"."""
+    mistakes: dict[str, Text] = {}
+    """What instructors read about each cause, by CHECK/NEAR or CHECK/found. It's the same in every variant."""
 
 
 class Task(Record):

@@ -39,5 +39,6 @@ FINDINGS = {
         "{app} was ready at first, but one of its copies went down within five minutes."
     ),
     "silent": gettext_noop("The pods of {app} are ready, but every request to {status} fails."),
+    "unhealthy": gettext_noop("{app} didn’t stay healthy."),
     "worse": gettext_noop("{before} before your change, and {after} with it."),
 }

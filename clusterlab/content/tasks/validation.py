@@ -153,8 +153,11 @@ def validate_text(
     if not root.text:
         yield Problem(file, 1, "Add a one-sentence summary below the title.")
     measures = _measures(definition)
-    yield from _headings(file, root, ("task", "hints", "checks", "solution", *measures), "##")
+    optional = [*measures, *root.parts.keys() & {"mistakes"}]
+    yield from _headings(file, root, ("task", "hints", "checks", "solution", *optional), "##")
     for name, section in root.parts.items():
+        if name == "mistakes":
+            yield from _mistake_texts(file, section)
         if name == "checks":
             yield from _check_texts(file, definition, section)
             continue
@@ -183,6 +186,13 @@ def _check_texts(file: str, definition: Definition, checks: Section) -> Iterator
         values = (*check.values, COST) if check.budget else tuple(check.values)
         for part in section.parts.values():
             yield from _placeholders(file, part, values)
+
+
+def _mistake_texts(file: str, mistakes: Section) -> Iterator[Problem]:
+    """Unknown headings are allowed, because stored grades can have near misses that the task no longer does."""
+    for part in mistakes.parts.values():
+        if len(part.text) != 1:
+            yield Problem(file, part.line, "Write one paragraph under this heading.")
 
 
 def _measure_texts(file: str, section: Section, values: tuple[str, ...]) -> Iterator[Problem]:

@@ -16,6 +16,7 @@ from django.forms import model_to_dict
 from clusterlab.classroom.members import student_work
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.courses.grades import lesson_rules, milestones
+from clusterlab.courses.insights import first_tries
 from clusterlab.courses.models import LessonRecord, Student
 from clusterlab.courses.roster.sign_in import signed_in
 from clusterlab.lessons import limits
@@ -77,6 +78,7 @@ def _update_record(student_id: int, run: Run, lesson: Lesson) -> None:
     record.commands = list(dict.fromkeys([*record.commands, *run.commands]))[-limits.COMMANDS_MAX :]
     if record.passed_at is None:
         record.hints = max(record.hints, run.challenge.get("hints", 0))
+        first_tries.record_challenge(record, run)
     if record.solution_seen_at is None and (
         reveal := run.task_outcomes.get(task_outcomes.REVEALED)
     ):

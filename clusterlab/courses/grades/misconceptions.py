@@ -1,4 +1,4 @@
-"""Finds a course's most common mistakes: wrong predictions, failed checks and wrong votes in class."""
+"""Finds a course's most common wrong answers, in predictions and in votes in class."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator
@@ -8,13 +8,12 @@ from typing import NamedTuple
 from django.db.models import Count
 from django.utils.translation import get_language
 
-from clusterlab.authoring.registry import general_text
 from clusterlab.classroom.models import Question, Vote
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.content.lessons.registry import all_lessons, edition_with
 from clusterlab.content.sheets.cues import localize
 from clusterlab.content.texts import Text, to_plain_text
-from clusterlab.courses.models import Course, LessonRecord, Submission
+from clusterlab.courses.models import Course, LessonRecord
 from clusterlab.lessons.runs.actions import UNSURE
 
 
@@ -22,14 +21,14 @@ class Mistake(NamedTuple):
     """What went wrong, and where."""
 
     source: str
-    """The title of the lesson, task or live class."""
+    """The title of the lesson or live class."""
     lesson: str
     """The name of a lesson that teaches this, or ""."""
     text: Text
-    """The question, or what the check expects."""
-    wrong: Text | None = None
-    """The most common wrong answer. A check has none."""
-    right: Text | None = None
+    """The question."""
+    wrong: Text
+    """The most common wrong answer."""
+    right: Text
 
 
 class Finding(NamedTuple):
@@ -45,13 +44,13 @@ Tally = tuple[int, int, Callable[[], Mistake | None]]
 
 
 def most_common(course: Course, count: int) -> list[Finding]:
-    """Return the mistakes that the most students made, with at most one for each question or task."""
-    tallies = [*_predictions(course), *_checks(course), *_votes(course)]
+    """Return the mistakes that the most students made, with at most one for each question."""
+    tallies = [*_predictions(course), *_votes(course)]
     found: dict[tuple[str, str], Finding] = {}
     for students, out_of, describe in sorted(tallies, key=lambda each: (-each[0], each[1])):
         if mistake := describe():
-            # A vote in class also answers the lesson's prediction, and a task's checks often fail together.
-            key = mistake.lesson, to_plain_text(mistake.text) if mistake.wrong else mistake.source
+            # A vote in class also answers the lesson's prediction.
+            key = mistake.lesson, to_plain_text(mistake.text)
             found.setdefault(key, Finding(mistake, students, out_of))
         if len(found) == count:
             break
@@ -85,30 +84,6 @@ def _prediction(name: str, step_id: str, choice: str) -> Mistake | None:
         return None
     texts = (_join(section.text), section.answers[choice], section.answers[step.predict.right])
     return Mistake(words.title, name, *map(without_values, texts))
-
-
-def _checks(course: Course) -> Iterator[Tally]:
-    tried: dict[str, set[int]] = defaultdict(set)
-    failed: dict[tuple[str, str], set[int]] = defaultdict(set)
-    submissions = Submission.objects.filter(
-        student__course=course, student__dropped_at=None, assignment__deleted_at=None
-    )
-    for student, tasks in submissions.values_list("student", "failed_checks"):
-        for task, checks in tasks.items():
-            tried[task].add(student)
-            for check in checks:
-                failed[task, check].add(student)
-    for (task, check), students in failed.items():
-        yield len(students), len(tried[task]), partial(_check, task, check)
-
-
-def _check(name: str, check: str) -> Mistake | None:
-    found = general_text(name, get_language())
-    if found is None or check not in found[1].checks:
-        return None
-    task, text = found
-    lesson = task.definition.lesson if task.definition.lesson in all_lessons() else ""
-    return Mistake(text.title, lesson, text.checks[check].text[0])
 
 
 def _votes(course: Course) -> Iterator[Tally]:

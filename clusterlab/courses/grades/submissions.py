@@ -7,6 +7,7 @@ from django.db import transaction
 from django.db.models.signals import post_save
 from django.dispatch import receiver
 
+from clusterlab.courses.insights import first_tries
 from clusterlab.courses.models import EXAM, TASKS, Assignment, Submission
 from clusterlab.practice.coursework import attempt_changed
 from clusterlab.practice.models import GRADED, Attempt, AttemptTask
@@ -142,3 +143,4 @@ def _add_failed_checks(submission: Submission, row: AttemptTask) -> None:
     if row.graded_seq and row.name not in submission.failed_checks and (grade := row.grade):
         failed = [name for name, check in grade.checks.items() if not check.passed]
         submission.failed_checks[row.name] = failed
+        first_tries.record_task(submission, row, grade)

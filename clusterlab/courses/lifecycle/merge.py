@@ -22,6 +22,7 @@ from clusterlab.courses.models import (
     EXAM,
     Adjustment,
     Assignment,
+    FirstTry,
     LessonRecord,
     Staff,
     Student,
@@ -160,6 +161,8 @@ def _merge_lesson(own: LessonRecord, other: LessonRecord) -> None:
     own.tasks = other.tasks | own.tasks | solved
     for number, at in other.milestones.items():
         own.milestones[number] = min(at, own.milestones.get(number, at))
+    if not hasattr(own, "first_try"):
+        FirstTry.objects.filter(record=other).update(record=own)
     own.wrong_answers = other.wrong_answers | own.wrong_answers
     own.commands = list(dict.fromkeys(other.commands + own.commands))[-lesson_limits.COMMANDS_MAX :]
     own.save()

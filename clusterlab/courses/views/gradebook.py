@@ -12,6 +12,8 @@ from clusterlab.courses import limits
 from clusterlab.courses.access import for_staff
 from clusterlab.courses.grades import misconceptions, overview, scoring
 from clusterlab.courses.grades.grade_cells import Column, Row, render_rows
+from clusterlab.courses.insights.checked_work import load_exercises
+from clusterlab.courses.insights.groups import group_by_cause
 from clusterlab.courses.models import (
     AssignedAttempt,
     Assignment,
@@ -122,7 +124,19 @@ def insights(request: HttpRequest, staff: Staff) -> HttpResponse:
         for row in page
     ]
     findings = misconceptions.most_common(staff.course, limits.MISCONCEPTIONS_MAX)
-    context = {"tab": "grades", "findings": findings, "behind": reasons, "page": page}
+    groups = [
+        group
+        for exercise in load_exercises(assignments)
+        for group in group_by_cause(exercise)[: limits.CAUSES_PER_TASK_MAX]
+    ]
+    groups.sort(key=lambda group: (-len(group.students), len(group.exercise.tried)))
+    context = {
+        "tab": "grades",
+        "groups": groups[: limits.MISCONCEPTIONS_MAX],
+        "findings": findings,
+        "behind": reasons,
+        "page": page,
+    }
     return render_staff_page(request, staff, "insights.html", context)
 
 

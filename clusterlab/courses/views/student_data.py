@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import msgspec
 from django.db.models import F, QuerySet
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils.translation import get_language
@@ -9,8 +10,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from clusterlab.classroom.models import Member, Vote
+from clusterlab.content.tasks.causes import keep_symptoms
+from clusterlab.content.tasks.grader import Grade
+from clusterlab.content.tasks.schema import Task
 from clusterlab.courses.access import for_students, former_student
 from clusterlab.courses.assignments.student_summary import opened_grades
+from clusterlab.courses.assignments.withheld_solutions import explain_protection
 from clusterlab.courses.models import AssignedAttempt, Assignment, Student
 from clusterlab.lessons.pages.review import collect_notes
 from clusterlab.practice import attempts
@@ -93,6 +98,7 @@ def _collect(student: Student) -> dict[str, Any]:
         "grades": _grades(student),
         "attempts": _attempts(student),
         "notes": _notes(student),
+        "first_tests": _first_tests(student),
         **{name: list(rows) for name, rows in lists.items()},
     }
 
@@ -101,6 +107,20 @@ def _notes(student: Student) -> list[dict[str, Any]]:
     """Return the student's notes on the lessons, unless an exam has closed them."""
     is_closed = attempts.running_exam(student.person) is not None
     return [] if is_closed else collect_notes(student.person, get_language())
+
+
+def _first_tests(student: Student) -> list[dict[str, Any]]:
+    """Return the checks that failed in the first test of each lesson's challenge."""
+    records = student.lesson_records.exclude(first_try=None)
+    return [
+        {
+            "lesson": lesson,
+            "failed_checks": [
+                name for name, each in result["checks"].items() if not each["passed"]
+            ],
+        }
+        for lesson, result in records.values_list("lesson", "first_try__result")
+    ]
 
 
 def _unreleased(student: Student) -> QuerySet[Assignment]:
@@ -132,6 +152,7 @@ def _attempts(student: Student) -> list[dict[str, Any]]:
             "is_regraded",
             "checked_result",
             "is_held",
+            "variant",
             "commands",
             title=F("attempt__assigned__submission__assignment__title"),
             task=F("name"),
@@ -140,9 +161,17 @@ def _attempts(student: Student) -> list[dict[str, Any]]:
             finished_at=F("attempt__finished_at"),
         )
     )
+    names = {each["task"] for each in found}
+    protected = {name for name in names if explain_protection(student.person_id, name)}
     for each in found:
         # Before a check's grade arrives, `checks` can still be a background grade.
         is_waiting = each["checks_used"] and each["status"] in (PENDING, FAILED)
         if each.pop("is_held") or is_waiting:
             each |= {"status": PENDING, "points": None, "checks": each["checked_result"]}
+        variant = each.pop("variant")
+        if each["task"] in protected:
+            task = msgspec.convert(variant, Task)
+            for key in ("checks", "checked_result"):
+                grade = msgspec.convert(each[key], Grade | None)
+                each[key] = msgspec.to_builtins(keep_symptoms(task, grade))
     return found

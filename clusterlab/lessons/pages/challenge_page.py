@@ -11,6 +11,7 @@ from clusterlab.content.lessons import controls
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.subjects import names_in
 from clusterlab.content.problems import InvalidContent
+from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.schema import Task
 from clusterlab.lessons import solutions
@@ -45,6 +46,7 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
     commands = () if protected else chain(task.definition.solution, *task.definition.also)
     is_offered = is_requested or no_hints or attempt.hints >= len(hints)
     withheld = solutions.why_withheld(run.person_id, task, lesson) if is_offered else ""
+    shown = keep_symptoms(task, attempt.grade) if protected else attempt.grade
     solution = {
         "text": [*text.solution.text, *text.solution.items],
         "commands": task.definition.solution,
@@ -57,7 +59,7 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "files": task.definition.files,
         "about": names_in(commands, task.files),
         "is_open": run.job.get("kind") != job_queue.OPEN,
-        "checks": describe_checks(task, attempt.grade, language),
+        "checks": describe_checks(task, shown, language),
         "staged": [name for name, check in task.definition.checks.items() if check.do],
         "played": challenge.played_checks(task, attempt.grade) if attempt.grade else [],
         "final_scene": final_scene(task),

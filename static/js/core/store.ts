@@ -84,6 +84,8 @@ export class Store {
   isTerminalOnly = false;
   /** Hides the tools that would diagnose graded homework. Set it before the first frame. */
   isProtected = false;
+  /** Hides the downloads that would carry graded work into a free lab. Set it before the first frame. */
+  isGraded = false;
   /** The Deployment that the replicas chart stays with. */
   watched: { key: string; until: number } | null = null;
 

@@ -59,6 +59,8 @@ RIGHTS = {
     "GET POST teach/courses": ACCOUNTS,
     f"GET {C}": STAFF,
     f"GET {C}/insights": STAFF,
+    f"GET {C}/assignments/<assignment_id>/results": STAFF,
+    f"POST {C}/assignments/<assignment_id>/results/example": STAFF,
     f"GET {C}/log": STAFF,
     f"GET {C}/grades.csv": STAFF,
     f"GET {GRADE}": STAFF,
@@ -142,6 +144,7 @@ RIGHTS = {
     "GET POST signin": set(),
     # These need the secret in their URL.
     f"GET {C}/grades/<student_id>/<assignment_id>/cluster/<lab_id>": set(),
+    f"GET {C}/assignments/<assignment_id>/results/example/<lab_id>": set(),
     "GET POST teach/invite/<secret>": set(),
     "GET POST signin/<secret>": set(),
     "GET POST enroll/<join_secret>": EVERYONE - STAFF,

@@ -26,6 +26,7 @@ export function openLab(attempt: Attempt, task: Task, mentioned: string[]): LabS
   });
   lab.store.isTerminalOnly = attempt.hasCheckLimit || (task.is_protected && !task.is_assigned);
   lab.store.isProtected = task.is_protected;
+  lab.store.isGraded = task.is_protected || attempt.hasCheckLimit || mode === "exam";
 
   function recordButton(command: ButtonCommand): void {
     // A traffic slider sends every position, which would crowd out the other commands.

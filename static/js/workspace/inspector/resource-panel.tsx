@@ -92,16 +92,20 @@ export function ResourcePanel({ kind, id, more, cause, actions: buttons, childre
       }
     >
       {children}
-      <Fold name="more" title={t("More actions")}>
-        <Buttons>
-          {more}
-          {isRarelyEdited && edit}
-          <PanelButton onClick={() => downloadYaml(actions, { kind, key: id })} {...whenPast}>
-            {t("Download as YAML")}
-          </PanelButton>
-          {isDeletable && <Delete kind={kind} id={id} />}
-        </Buttons>
-      </Fold>
+      {(more || isRarelyEdited || isDeletable || !store.isGraded) && (
+        <Fold name="more" title={t("More actions")}>
+          <Buttons>
+            {more}
+            {isRarelyEdited && edit}
+            {!store.isGraded && (
+              <PanelButton onClick={() => downloadYaml(actions, { kind, key: id })} {...whenPast}>
+                {t("Download as YAML")}
+              </PanelButton>
+            )}
+            {isDeletable && <Delete kind={kind} id={id} />}
+          </Buttons>
+        </Fold>
+      )}
       <Events />
     </Panel>
   );

@@ -30,9 +30,11 @@ export function AppsTools({
           {t("Follow a request")}
         </Button>
       )}
-      <Button disabled={store.isPast} onClick={() => downloadYaml(actions)}>
-        {t("Download as YAML")}
-      </Button>
+      {!store.isGraded && (
+        <Button disabled={store.isPast} onClick={() => downloadYaml(actions)}>
+          {t("Download as YAML")}
+        </Button>
+      )}
       {(apps >= SEARCH_FROM_APPS || store.search) && (
         <input
           type="search"

@@ -10,6 +10,7 @@ from clusterlab.content.tasks import proof, registry
 from clusterlab.content.tasks.incident import POINTS, incident_names
 from clusterlab.content.tasks.loader import load_task, read_definition
 from clusterlab.content.tasks.schema import LEVELS, TOPICS
+from tests.support.cause_laws import check_causes_in_proofs
 
 pytestmark = pytest.mark.slow
 
@@ -54,7 +55,8 @@ def test_a_bundled_task_is_complete(folder):
 
 
 @each_task
-def test_a_task_grades_its_solutions_as_stated(folder):
+def test_a_task_grades_its_solutions_as_stated(folder, monkeypatch):
+    check_causes_in_proofs(monkeypatch)
     # This proves each case with one set of variables. Only `make soak` tries their other values.
     seeds = 0 if len(read_definition(folder)[1].cases) > 1 else 1
 

@@ -164,12 +164,13 @@ def test_misconceptions_come_from_predictions_and_checks(course):
     LessonRecord.objects.create(student=other, lesson=LESSON, wrong_answers={step.id: "a"})
     client = staff_client(course)
     page = read(client, f"{course.url}/insights")
-    assert re.findall(r"(\d of \d) missed this", page) == ["3 of 4", "3 of 4"]
-    assert "‹client› can reach http://‹app›:‹port›" in page
+    assert re.findall(r"(\d of \d) missed this", page) == ["3 of 4"]
+    assert "‹" not in page
     assert (
         "wrong answer: No, the Service only knows the old pod Correct answer: Yes, as soon" in page
     )
-    assert "3 of 4 missed this on the first try Fix a Service Expected:" in page
+    assert re.search(r"3 of 4 students Homework · Fix a Service Failed check: \w+ can reach", page)
+    assert "The cause wasn’t recorded" in page
     insights = f"{course.url}/insights"
     assert f'name="what" value="lesson:{LESSON}"' in client.get(insights).text
     assert "Show it in class" not in read(staff_client(course, ASSISTANT), insights)

@@ -1,0 +1,1 @@
+"""What a class got wrong in its tasks and challenges, grouped by cause."""
