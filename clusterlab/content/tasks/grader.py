@@ -15,8 +15,8 @@ from clusterlab.content import limits
 from clusterlab.content.tasks.diagnosis import Diagnosis, Mistake
 from clusterlab.content.tasks.health import find_trouble
 from clusterlab.content.tasks.sandbox import open_sandbox
-from clusterlab.content.tasks.schema import COST, FOUND, STAYS_HEALTHY, ChaosSetup, Check, Task
-from clusterlab.content.tasks.survival import Survival, measure_cost, rules_for, rules_of
+from clusterlab.content.tasks.schema import COST, FOUND, STAYS_HEALTHY, Check, Task
+from clusterlab.content.tasks.survival import Survival, measure_cost, rules_of
 from simulation.chaos.trial import record_failure
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
@@ -126,14 +126,6 @@ def settle_lab(task: Task, final: Snapshot) -> Runner:
     if cycle := task.definition.cycle:
         sandbox.lab.advance(sandbox.lab.now + -sandbox.lab.now % cycle)
     return sandbox
-
-
-def passes(check: Check, chaos: ChaosSetup, final: Snapshot) -> bool:
-    """Return whether a lab passes a check that isn't part of a task, and so has no `unchanged` or budget."""
-    sandbox = open_sandbox(final, {})
-    sandbox.settle()
-    survival = Survival(rules_for([check], chaos), final)
-    return _behaves(sandbox, check) and not (check.survives and survival.find_defeat(check))
 
 
 def record_check(task: Task, name: str, final: Snapshot) -> Recording:
