@@ -190,7 +190,8 @@ def export_slides(port: int) -> bytes:
     flags = [*CHROMIUM_FLAGS, "--no-proxy-server", f"--host-resolver-rules=MAP {NAME} 127.0.0.1"]
     with sync_playwright() as playwright:
         page = playwright.chromium.launch(executable_path=binary, args=flags).new_page()
-        page.set_default_timeout(WAIT_MAX_S * 1000)
+        # A new site builds its large clusters while it records the replay.
+        page.set_default_timeout(5 * WAIT_MAX_S * 1000)
         page.emulate_media(reduced_motion="reduce")
         page.goto(f"http://{NAME}:{port}/replay/ingress/share")
         assert not page.evaluate("isSecureContext")
