@@ -20,7 +20,7 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import is_active, is_finished, set_condition
+from simulation.kube.rules.pods import is_active, set_condition
 from simulation.kube.rules.taints import NO_EXECUTE
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
@@ -74,7 +74,7 @@ class TaintEvictionController:
         writes: list[tuple[Write, Write]] = []
         waits: list[Duration] = []
         for pod in view.by(PODS_BY_NODE, key):
-            if pod.metadata.deletion_timestamp is not None or is_finished(pod):
+            if pod.metadata.deletion_timestamp is not None:
                 continue
             name = prefix + pod.metadata.uid
             before = EvictionTimer(*known[name]) if name in known else None
