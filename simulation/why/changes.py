@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from textwrap import shorten
 
+from simulation.kernel.units import SECOND
 from simulation.kube.faults.outages import PROXY_LAG
 from simulation.kube.network.traffic.failures import LOADS
 from simulation.kube.store.ledger import Entry
@@ -13,6 +14,8 @@ from simulation.why.subject import AUTOSCALES
 from simulation.why.survey import Survey, short_name
 
 ACTIONS = ("asked", "client-requested", *LOADS)
+BRIEF_WAIT = 30 * SECOND
+"""The default time that a pod gets to stop."""
 BLOCKERS = ("pod-unschedulable", "image-pull-failed", "container-crashes")
 
 
@@ -20,7 +23,17 @@ def list_cues(survey: Survey) -> Iterator[Cue]:
     """Yield the action, the first effect of each stage, and the ending."""
     is_load = survey.action.reason.key in LOADS
     yield Cue("traffic" if is_load else "command", survey.action.at, survey.action, _tell_action)
-    blocker = survey.first(*BLOCKERS, where=survey.is_about_app)
+    placed = {
+        each.subject: each.at for each in survey.effects if each.reason.key == "pod-scheduled"
+    }
+
+    def matters(entry: Entry) -> bool:
+        # In a full cluster's rollout, a new pod may only wait until an old one has stopped.
+        is_brief = 0 <= placed.get(entry.subject, -1) - entry.at < BRIEF_WAIT
+        is_passing = entry.reason.key == "pod-unschedulable" and is_brief
+        return survey.is_about_app(entry) and not is_passing
+
+    blocker = survey.first(*BLOCKERS, where=matters)
 
     def applies(entry: Entry) -> bool:
         key = entry.reason.key
@@ -30,7 +43,7 @@ def list_cues(survey: Survey) -> Iterator[Cue]:
         is_ending = survey.end - entry.at < PROXY_LAG
         if key == "endpoints-listed" and (is_ending or (blocker and blocker.id < entry.id)):
             return False
-        return survey.is_about_app(entry)
+        return matters(entry)
 
     found = [(survey.first(*keys, where=applies), phase, tell) for keys, phase, tell in STAGES]
     cues = [Cue(phase, entry.at, entry, tell) for entry, phase, tell in found if entry]
@@ -65,7 +78,7 @@ def _tell_controller(scene: Scene) -> Line:
         command = "get pods -o wide"
         sentences = [say("drained", app=app, node=params["node"]), say("drain-first")]
     else:
-        sentences = [say("rollout", app=app)]
+        sentences = [say("rollback" if key.startswith("rollout-returns") else "rollout", app=app)]
     return Line(sentences, scene.app_parts, scene.kubectl(command))
 
 

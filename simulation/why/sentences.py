@@ -67,6 +67,7 @@ SENTENCES = {
     "why-usage": "It measured {metric} at {used}, and aims for {goal}.",
     "why-scaled": "The Deployment changed the number of {app} pods from {old} to {new}.",
     "why-rollout": "The Deployment began to replace the {app} pods.",
+    "why-rollback": "The Deployment began to take {app} back to an earlier revision.",
     "why-drained": "The drain evicted a {app} pod from {node}.",
     "why-drain-first": "A replacement only starts after that.",
     "why-no-endpoints": "The {service} Service had no endpoints left.",

@@ -8,11 +8,11 @@ const { InputQueue } = await import("../../static/js/core/input-queue.ts");
 const { Loop } = await import("../../static/js/workspace/loop/loop.ts");
 
 /** Press Why? on a caption, with the server's response, and return what the page did. */
-async function pressWhy(context, caption, response) {
+async function pressWhy(context, caption, response, view) {
   const done = [];
   fakeBrowser(context);
   const notice = Object.defineProperty({}, "textContent", { set(text) { if (text) done.push(text); } });
-  Object.assign(globalThis.document, { cookie: "", body: { dataset: { ws: "/ws/lab/a?k=b" } }, querySelector: () => ({}), getElementById: () => notice });
+  Object.assign(globalThis.document, { cookie: "", body: { dataset: { ws: "/ws/lab/a?k=b", view } }, querySelector: () => ({}), getElementById: () => notice });
   context.mock.method(globalThis, "fetch", async (url, { body }) => {
     done.push(`asks about ${JSON.parse(body).about}`);
     return { ok: true, status: 200, json: async () => response };
@@ -35,6 +35,10 @@ test("Why? opens the chain of causes for a caption without a subject", async (co
 
 test("Why? opens the chain of causes when the subject has no story", async (context) => {
   assert.deepEqual(await pressWhy(context, { about: "outage" }, { steps: [] }), ["asks about outage", "opens the causes"]);
+});
+
+test("Present says where to find an explanation that it has no panel for", async (context) => {
+  assert.match((await pressWhy(context, { level: "bad" }, null, "projector")).at(-1), /Stop presenting/);
 });
 
 test("Why? reports a refusal, and still opens the chain of causes", async (context) => {

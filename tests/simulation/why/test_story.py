@@ -73,6 +73,16 @@ def headlines(steps):
         ),
         (
             WEB,
+            "kubectl rollout restart deploy/web; wait 60; kubectl rollout undo deploy/web; wait 30",
+            "command rollback pod-scheduled listed",
+        ),
+        (
+            WEB,
+            "kubectl scale deploy/web --replicas=10; wait 30; kubectl rollout restart deploy/web; wait 120",
+            "command rollout pod-scheduled listed",
+        ),
+        (
+            WEB,
             f"{AUTOSCALE}; load 560/s http://shop.local/; wait 90",
             "traffic autoscaled pod-scheduled listed",
         ),

@@ -7,6 +7,7 @@ import { labUrl } from "../../core/lab.ts";
 import { send } from "../../core/requests.ts";
 import { tracked } from "../../core/signals.ts";
 import { storage } from "../../storage.js";
+import { say } from "../../ui/notice.ts";
 import type { Caption } from "../../views/stage/model/scene.ts";
 import type { CaptionAction } from "../../views/stage/view.ts";
 import { t } from "../../words.js";
@@ -33,6 +34,11 @@ export class Loop {
 
   get narrator(): Narrator | null {
     return this.story ?? this.rematch;
+  }
+
+  /** Present has no panel for evidence or a chain of causes. */
+  get hasPanels(): boolean {
+    return document.body.dataset.view !== "projector";
   }
 
   get storageKey(): string {
@@ -82,8 +88,9 @@ export class Loop {
     this.wait("why", async (turn) => {
       // It changes nothing, and a large lab's story takes a while.
       turn.stepAside();
-      if (!caption.about || !(await (await loadNarrators()).tellStory(this, caption)))
-        this.session.actions.explainCaption();
+      if (caption.about && (await (await loadNarrators()).tellStory(this, caption))) return;
+      this.session.actions.explainCaption();
+      if (!this.hasPanels) say(t("There are no steps to replay for this. Stop presenting to read its explanation."));
     });
   }
 

@@ -85,8 +85,7 @@ class Story implements Narrator {
     return {
       ...viewOf(this.steps[this.#index]),
       caption: { level, happened: sentences[0], next: sentences[1] ?? "", claims: [] },
-      // Present has no panel for the evidence.
-      captionActions: () => (document.body.dataset.view === "projector" ? [] : [openEvidence]),
+      captionActions: () => (this.loop.hasPanels ? [openEvidence] : []),
     };
   }
 
