@@ -1,4 +1,4 @@
-"""Adds the steps of Why? to a replay's chapters. Each step gets a frame of its own."""
+"""Adds the steps of Why? to a replay's chapters. Each step gets its own frame."""
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Mapping

@@ -9,7 +9,7 @@ import { capture } from "./capture.ts";
 import { localize } from "./format.ts";
 import type { Playback } from "./playback.ts";
 import { Still } from "./player.tsx";
-import { hasNews, stopsOf } from "./stops.ts";
+import { stopsOf } from "./stops.ts";
 
 const join = (separator: string, ...texts: (string | undefined)[]) => texts.filter(Boolean).join(separator);
 
@@ -28,13 +28,14 @@ export function slidesOf(playback: Playback, root: Element): SlideSource {
   };
 }
 
-/** Without an author's caption or a story, a chapter is about its command. The lab's news comes second, if it has any. */
+/** Without a step or an author's caption, a slide is about its command or the whole replay, unless the lab has news. */
 function headingsOf({ chapter, step, terminal, narration: { caption } }: Playback): string[] {
+  const [happened = "", next = ""] = caption ? [caption.happened, caption.next].map(plain) : [];
+  const hasNews = Boolean(caption?.level || caption?.about);
+  const isAboutOutput = terminal.output.length > 0 && !chapter.starts_story;
+  if (step || caption?.happened === localize(chapter.caption) || (hasNews && !isAboutOutput)) return [happened, next];
   const command = terminal.commands[0]?.[1].split("\n")[0];
-  const isAboutCommand = !hasNews(caption) || (terminal.output.length > 0 && !chapter.starts_story);
-  if (command && isAboutCommand && !step && !localize(chapter.caption))
-    return [command, hasNews(caption) ? plain(caption!.happened) : ""];
-  return caption ? [caption.happened, caption.next].map(plain) : [document.title, ""];
+  return command ? [command, hasNews ? happened : ""] : [document.title, happened];
 }
 
 function describe(playback: Playback, hasDiagram: boolean): Omit<Slide, "picture"> {

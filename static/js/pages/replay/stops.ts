@@ -6,8 +6,6 @@ import { type Chapter, localize, type StoryStop } from "./format.ts";
 
 const LONG_WAIT_MS = 20_000;
 
-export const hasNews = (caption?: Caption): boolean => Boolean(caption?.level || caption?.about);
-
 /** Whether a chapter's command only took a look during an earlier action's story. Its output is only true of the first frame. */
 export const isInterlude = ({ steps, starts_story, output, frames }: Chapter): boolean =>
   Boolean(steps?.length) && !starts_story && output.at(-1)?.[0] === frames[0][0];
@@ -35,12 +33,11 @@ export const stepAt = ({ steps }: Chapter, frame: number): StoryStop | undefined
 /**
  * Return a frame's one caption, and the explanation behind it. `own` is what the lab would say.
  * An author's text leads up to the stop that shows the chapter's action, or else to its last stop.
- * It also shows whenever the lab has no news.
  */
 export function narrate(chapter: Chapter, frame: number, own?: Caption): { caption?: Caption; explanation: string[] } {
   const [step, stops] = [stepAt(chapter, frame), stopsOf(chapter)];
   const isAuthors = chapter.starts_story || isInterlude(chapter) ? frame <= stops[0] : frame > (stops.at(-2) ?? -1);
-  const text = (isAuthors || !(step || hasNews(own))) && localize(chapter.caption);
+  const text = isAuthors && localize(chapter.caption);
   const sentences = step?.sentences[language] ?? [];
   const [happened, next = ""] = text ? [text, sentences.join(" ")] : sentences;
   return {
