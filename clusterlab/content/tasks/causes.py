@@ -39,6 +39,8 @@ def code_of(name: str, result: CheckResult) -> str:
 def list_causes(task: Task, grade: Grade) -> list[Cause]:
     """Return the causes of a grade's failures, without those that only follow from an earlier failure."""
     checks, causes = task.definition.checks, list[Cause]()
+    titles = task.texts["en"].mistakes
+    named = [titles.get(code_of(name, e)) for name, e in grade.checks.items() if not e.passed]
     # PostgreSQL doesn't keep the order of a stored grade's checks.
     for name in checks | grade.checks:
         result = grade.checks.get(name)
@@ -46,9 +48,11 @@ def list_causes(task: Task, grade: Grade) -> list[Cause]:
             continue
         code = code_of(name, result)
         own = f"{name}/{FOUND}"
-        is_named = result.problem and own in task.texts["en"].mistakes
-        # The lab's diagnosis may only repeat an earlier cause, and a challenge's own text is more specific.
-        if is_named and (causes or task.definition.result or not shared_title(code)):
+        is_named = result.problem and own in titles
+        # The lab's diagnosis may only repeat another cause, and a challenge's own text is more specific.
+        if is_named and (
+            causes or titles[own] in named or task.definition.result or not shared_title(code)
+        ):
             code = own
         is_untested = code == MISSING or (name in checks and result.found in checks[name].untested)
         if not (causes and is_untested):

@@ -14,6 +14,7 @@ from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.schema import FOUND, MISPLACED, MISSING
 from clusterlab.content.texts import to_plain_text
 from simulation.chaos.sentences import SENTENCES
+from simulation.kernel.reasons import Reason
 from simulation.lab.problem_reasons import PROBLEMS
 from tests.support.cause_laws import check_causes
 
@@ -52,6 +53,19 @@ def test_an_object_in_the_wrong_namespace_is_only_missing_in_graded_work() -> No
     shown = keep_symptoms(registry.all_tasks()["run-a-batch-job"], grade)
 
     assert shown.checks["completed"].mistake == Mistake(MISSING, job | {"namespace": "shop"})
+
+
+def test_a_diagnosis_does_not_count_one_mistake_twice() -> None:
+    task = registry.all_tasks()["roll-back-a-release"]
+    problem = Reason(next(each for each in TITLES if each.startswith("problem-")))
+    checks = {
+        "complete": CheckResult(False, FOUND, {}, problem=problem),
+        "revision": CheckResult(False, "unfinished", {}),
+    }
+
+    causes = list_causes(task, Grade(0, checks))
+
+    assert len({to_plain_text(find_title(task, each.code, "en")) for each in causes}) == 1
 
 
 def test_shared_titles_name_keys_that_the_engine_has() -> None:
