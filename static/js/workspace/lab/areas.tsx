@@ -3,7 +3,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { AppBrowser } from "../../browser/panel.js";
-import { hasServers, labUrl } from "../../core/lab.ts";
+import { type Store, hasServers, labUrl } from "../../core/lab.ts";
 import { Button } from "../../ui/button.tsx";
 import { ClusterPicture } from "../../views/cluster-picture.tsx";
 import { t } from "../../words.js";
@@ -18,6 +18,7 @@ import type { Panel, WorkspaceProps } from "../workspace.tsx";
 import { AppsTools } from "./apps-tools.tsx";
 import { BottomBar, PastNotice } from "./bottom-bar.tsx";
 import styles from "./lab.module.css";
+import { podsCommand } from "./first-command.ts";
 import type { LabSession, Overlay } from "./session.ts";
 import { ViewBar } from "./view-bar.tsx";
 
@@ -68,7 +69,7 @@ export function labAreas(
   const content = (
     <>
       {terminal.content}
-      <FirstCommands isCluster={!hasServers(store)} />
+      <FirstCommands store={store} />
     </>
   );
   const time = { store, actions, mayPause: store.mayEver, hasSpeed: true };
@@ -170,11 +171,12 @@ function BrowserPanel({ session: { lab, actions, opening, tools } }: { session: 
 }
 
 /** Suggests what to type, until the terminal has printed something. */
-function FirstCommands({ isCluster }: { isCluster: boolean }): VNode {
+function FirstCommands({ store }: { store: Store }): VNode {
+  const isCluster = !hasServers(store);
   return (
     <p class={styles.firstCommands}>
       {isCluster ? t("Run kubectl commands here. Try:") : t("Run docker commands here. Try:")}{" "}
-      <code>{isCluster ? "kubectl get pods" : "docker ps"}</code> · <code>help</code>
+      <code>{isCluster ? podsCommand(store) : "docker ps"}</code> · <code>help</code>
     </p>
   );
 }
