@@ -5,7 +5,7 @@ import { withoutControls } from "../../replays/slide.ts";
 const STILL_PAINTS = 4;
 const PAINTS_MAX = 120;
 /** Longer output is cut off. The notes have all of it. */
-const SMALLEST_OUTPUT_EM = 0.8;
+const SMALLEST_OUTPUT_PX = 22;
 
 const visibleShare = (box: Element) => Math.min(box.clientWidth / box.scrollWidth, box.clientHeight / box.scrollHeight);
 const nextPaint = () => new Promise(requestAnimationFrame);
@@ -35,8 +35,10 @@ function copyOf(root: Element): Element {
   const terminal = root.querySelector("[role=log]");
   if (terminal) {
     const { style } = copy.querySelector<HTMLElement>("[role=log]")!;
-    style.height = `${terminal.clientHeight}px`;
-    style.fontSize = `${Math.max(SMALLEST_OUTPUT_EM, visibleShare(terminal))}em`;
+    const fitted = parseFloat(getComputedStyle(terminal).fontSize) * visibleShare(terminal);
+    style.fontSize = `${Math.max(SMALLEST_OUTPUT_PX, fitted)}px`;
+    // The stage was measured beside this height.
+    if (stage) style.height = `${terminal.clientHeight}px`;
   }
   return copy;
 }

@@ -16,8 +16,6 @@ import { stopsOf } from "./stops.ts";
 /** A smaller frame shows the same layout scaled down, like a slide. */
 const SLIDE = { width: 1_280, height: 720 };
 const PHONE_MAX_PX = 700;
-/** Longer output gets a whole slide. */
-const LINES_BESIDE_PICTURE = 9;
 
 export function Player({ playback, tryUrl }: { playback: Playback; tryUrl?: string }): VNode {
   const screen = useRef<HTMLDivElement>(null);
@@ -42,12 +40,10 @@ export function Player({ playback, tryUrl }: { playback: Playback; tryUrl?: stri
 }
 
 /** A slide's picture. Its caption becomes the slide's title. */
-export function Still({ playback }: { playback: Playback }): VNode {
+export function Still({ playback, hasDiagram }: { playback: Playback; hasDiagram: boolean }): VNode {
   return (
     <div class={`${styles.player} ${styles.still}`}>
-      {(playback.step || playback.terminal.output.length <= LINES_BESIDE_PICTURE) && (
-        <Picture playback={playback} isProjected isStill />
-      )}
+      {hasDiagram && <Picture playback={playback} isProjected isStill />}
       <Terminal playback={playback} />
     </div>
   );

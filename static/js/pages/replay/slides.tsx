@@ -11,6 +11,10 @@ import type { Playback } from "./playback.ts";
 import { Still } from "./player.tsx";
 import { stopsOf } from "./stops.ts";
 
+/** Longer output gets a whole slide. */
+const LINES_BESIDE_DIAGRAM = 9;
+
+const hasDiagram = ({ step, terminal }: Playback) => Boolean(step) || terminal.printed <= LINES_BESIDE_DIAGRAM;
 const join = (separator: string, ...texts: (string | undefined)[]) => texts.filter(Boolean).join(separator);
 
 export function slidesOf(playback: Playback, root: Element): SlideSource {
@@ -18,8 +22,8 @@ export function slidesOf(playback: Playback, root: Element): SlideSource {
     // A new picture has nothing left over from the last one, and starts with its traffic under way.
     render(null, root);
     playback.seek(index, frame);
-    render(<Still playback={playback} />, root);
-    return { picture: await capture(root), ...describe(playback, Boolean(root.querySelector("[data-stage]"))) };
+    render(<Still playback={playback} hasDiagram={hasDiagram(playback)} />, root);
+    return { picture: await capture(root), ...describe(playback) };
   }
   return {
     title: document.title,
@@ -29,16 +33,18 @@ export function slidesOf(playback: Playback, root: Element): SlideSource {
 }
 
 /** Without a step or an author's caption, a slide is about its command or the whole replay, unless the lab has news. */
-function headingsOf({ chapter, step, terminal, narration: { caption } }: Playback): string[] {
+function headingsOf(playback: Playback): string[] {
+  const { chapter, step, terminal } = playback;
+  const { caption } = playback.narration;
   const [happened = "", next = ""] = caption ? [caption.happened, caption.next].map(plain) : [];
   const hasNews = Boolean(caption?.level || caption?.about);
-  const isAboutOutput = terminal.output.length > 0 && !chapter.starts_story;
+  const isAboutOutput = !hasDiagram(playback) || (terminal.output.length > 0 && !chapter.starts_story);
   if (step || caption?.happened === localize(chapter.caption) || (hasNews && !isAboutOutput)) return [happened, next];
   const command = terminal.commands[0]?.[1].split("\n")[0];
   return command ? [command, hasNews ? happened : ""] : [document.title, happened];
 }
 
-function describe(playback: Playback, hasDiagram: boolean): Omit<Slide, "picture"> {
+function describe(playback: Playback): Omit<Slide, "picture"> {
   const { terminal, narration, step, elapsed } = playback;
   const [title, subtitle] = headingsOf(playback);
   const commands = terminal.commands.map(([, line]) => `$ ${line}`);
@@ -47,7 +53,7 @@ function describe(playback: Playback, hasDiagram: boolean): Omit<Slide, "picture
   return {
     title,
     subtitle,
-    altText: hasDiagram ? join(" ", t("A diagram of the cluster."), explanation || title) : transcript,
+    altText: hasDiagram(playback) ? join(" ", t("A diagram of the cluster."), explanation || title) : transcript,
     notes: join(
       "\n\n",
       explanation,
