@@ -1,5 +1,6 @@
 // Takes a screenshot of a replay's page. The page holds all its styles and fonts, so an SVG image can draw a copy of it.
 
+import { prefersReducedMotion } from "../../core/reduced-motion.ts";
 import { withoutControls } from "../../replays/slide.ts";
 
 const STILL_PAINTS = 4;
@@ -16,7 +17,8 @@ async function settle(root: Element): Promise<void> {
   for (let paints = 0; still < STILL_PAINTS && paints < PAINTS_MAX; paints++) {
     await nextPaint();
     await document.fonts.ready;
-    [html, still] = [root.innerHTML, html === root.innerHTML ? still + 1 : 0];
+    const awaitsDots = !prefersReducedMotion() && root.querySelector("[data-trails] + canvas:not([width])");
+    [html, still] = [root.innerHTML, html === root.innerHTML && !awaitsDots ? still + 1 : 0];
   }
 }
 
@@ -56,6 +58,10 @@ export async function capture(root: Element): Promise<string> {
   image.src = `data:image/svg+xml,${encodeURIComponent(withoutControls(svg))}`;
   await image.decode();
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
-  canvas.getContext("2d")!.drawImage(image, 0, 0);
+  const context = canvas.getContext("2d")!;
+  // WebKit only loads the pictures inside an SVG image once that has been drawn.
+  context.drawImage(image, 0, 0);
+  await settle(root);
+  context.drawImage(image, 0, 0);
   return canvas.toDataURL();
 }
