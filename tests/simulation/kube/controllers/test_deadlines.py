@@ -49,15 +49,13 @@ def test_the_shortest_toleration_counts_and_none_is_less_than_nothing(
     assert min_toleration_time(every) == (stay * SECOND if stay is not None else None)
 
 
-@pytest.mark.parametrize(
-    ("phase", "is_evicted"), [("Running", True), ("Succeeded", False), ("Failed", False)]
-)
-def test_a_pod_that_has_ended_is_not_evicted(phase: str, is_evicted: bool) -> None:
+@pytest.mark.parametrize("phase", ["Running", "Succeeded", "Failed"])
+def test_a_pod_is_evicted_whatever_its_phase(phase: str) -> None:
     node, pod = a_node("w", taints=(LOST,)), a_pod("web-a", on="w", phase=phase)
 
     outcome = visit(TaintEvictionController(), "w", node, pod, now=1)
 
-    assert any("delete Pod/web-a" in batch for batch in summary(outcome)) is is_evicted
+    assert any("delete Pod/web-a" in batch for batch in summary(outcome))
 
 
 def test_a_rollout_that_recreates_its_pods_runs_into_its_deadline_too() -> None:
