@@ -97,11 +97,15 @@ class ReplayRecorder:
         self._bytes = self._elapsed = 0
 
     def open(self, snapshot: Snapshot, choice: str = "") -> Lab:
-        """Return a lab to drive from here on. Every `choice` continues from the last chapter that has none."""
+        """Return a lab to drive from here on. A copy of the current lab continues its chapter and its story.
+
+        Every `choice` continues from the last chapter that has none.
+        """
         lab = _RecordedLab.thaw(*snapshot)
         assert isinstance(lab, _RecordedLab)
-        continues = bool(self.chapters) and lab.now == self.lab.now and not choice
-        if self.chapters:
+        # Equal times aren't enough: a paused class can change its lab, and then return to a bookmark.
+        continues = bool(self.chapters) and not choice and lab.digest() == self.lab.digest()
+        if self.chapters and not continues:
             self.end_lab()
         if not self._choice:
             self._tables_before_choice = self._tables
@@ -110,11 +114,10 @@ class ReplayRecorder:
         self.secrets.follow(lab.world)
         lab.sessions.on_command = self.secrets.add_command
         self._folder.subscribe(["problems"])
-        self._read_at = self._changed_at = self._acted_at = self.due = lab.now
-        self._notable_at, self._flight = lab.now - REAL_TIME, 0
-        self._needs_checkpoint = not continues
         if not continues:
-            self._sessions = {}
+            self._read_at = self._changed_at = self._acted_at = self.due = lab.now
+            self._notable_at, self._flight = lab.now - REAL_TIME, 0
+            self._needs_checkpoint, self._sessions = True, {}
             self._add_chapter()
         return lab
 

@@ -18,7 +18,7 @@ Translators = Mapping[str, Callable[[str], str]]
 
 def add_stories(chapters: list[Chapter], actions: ActionLog, translators: Translators) -> None:
     """Add a stop for each step. If the work runs out, the remaining chapters stay as they are."""
-    starts = enumerate(_list_starts(chapters))
+    starts = list(_list_starts(chapters))
     with suppress(TooMuchWork):
         for numbers, story in actions.tell_stories(Meter(limits.REPLAY_STORY_WORK_MAX)):
             # A chapter shows its own command, and a shortened quote of it couldn't be masked.
@@ -26,13 +26,12 @@ def add_stories(chapters: list[Chapter], actions: ActionLog, translators: Transl
             if steps and steps[0].cue.phase == "now":
                 # That's only the outcome, which the chapter's last stop shows anyway.
                 continue
-            while steps:
-                number, tables = next(each for each in starts if each[0] in numbers)
+            for number in numbers:
                 chapter = chapters[number]
                 own = [each for each in steps if each.scene.at <= chapter.frames[-1][0]]
-                _add_steps(chapter, tables, own, translators)
+                _add_steps(chapter, starts[number], own, translators)
                 chapter.starts_story = bool(own) and number == numbers.start
-                steps = steps[len(own) :] if number + 1 in numbers else []
+                steps = steps[len(own) :]
 
 
 def _list_starts(chapters: list[Chapter]) -> Iterator[Tables]:

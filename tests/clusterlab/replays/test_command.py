@@ -52,6 +52,12 @@ def test_each_choice_powers_off_its_own_worker(record):
         assert [name for name, row in machines.items() if row["power"] == "off"] == [node]
 
 
+def test_a_paused_cue_sheet_that_returns_to_a_bookmark_starts_a_chapter(record):
+    cues = "cue\nwait 1s\ncue\nbookmark calm\npower-off worker-3\nwait 0s\ncue\nrevisit calm\n"
+    powers = [each["machine"]["worker-3"]["power"] for each in endings(unpack(record(cues)))]
+    assert powers == ["on", "off", "on"]
+
+
 def ready(name):
     return lambda tables: tables["workload"][f"default/Deployment/{name}"]["ready"]
 

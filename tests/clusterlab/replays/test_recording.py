@@ -2,12 +2,15 @@
 
 import pytest
 
+from clusterlab.replays.models import ReplayCheckpoint
 from clusterlab.runtime import limits as runtime_limits
 from clusterlab.runtime.labs.what_if import fork_at
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage.database import DatabaseUnavailable
 from simulation.lab.genesis import ENGINE
-from tests.support.server.replay_pages import commands, endings, output
+from tests.support.server.candidate import run_jobs
+from tests.support.server.classroom import DEMO, Hall
+from tests.support.server.replay_pages import commands, endings, output, unpack
 from tests.support.server.replays import Demo
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -101,15 +104,62 @@ def test_a_fork_keeps_its_past_without_what_was_undone(demo, has_checkpoint):
     moment = demo.hosted.universe.now - 1
     demo.do("power-off", node="worker-2")
     demo.read("echo undone")
-    fork = Demo(fork_at(Lab.objects.get(), moment))
-    fork.do("power-on", 30, node="worker-1")
+    forked = Demo(fork_at(Lab.objects.get(), moment))
+    forked.do("power-on", 30, node="worker-1")
 
-    replay = fork.record()
+    replay = forked.record()
 
     assert "; ".join(commands(replay)) == (
         "power-off worker-1; echo one; cut worker-4; echo two; add-worker; power-on worker-1"
     )
     assert len(replay["chapters"]) == 7 and not replay["is_partial"]
+
+
+def fork(demo):
+    demo.save()
+    return Demo(fork_at(demo.link.lab, demo.hosted.universe.now))
+
+
+def headlines(replay):
+    return [[step["sentences"]["en"][0] for step in each["steps"]] for each in replay["chapters"]]
+
+
+def test_a_story_goes_on_in_a_fork(demo):
+    demo.do("power-off", 20, node="worker-3")
+    labs = demo, fork(demo)
+    for each in labs:
+        each.do("save-file", 420, name="notes", text="")
+
+    whole, forked = (headlines(each.record()) for each in labs)
+
+    assert forked == whole and "were back" in forked[-1][-1]
+
+
+def test_an_autosave_just_after_a_fork_is_no_action(demo):
+    scale = "kubectl scale deploy pay --replicas="
+    demo.do("kubectl", 30, argv=["bash", "-c", f"{scale}3; sleep 60; {scale}0"])
+    forked = fork(demo)
+    forked.do("save-file", 120, name="notes", text="")
+
+    _, story = headlines(forked.record())
+
+    assert "from 3 to 0" in story[0]
+    assert ReplayCheckpoint.objects.last().at < forked.link.lab.begins_at
+
+
+def test_a_paused_class_that_returns_to_a_bookmark_starts_a_chapter():
+    hall = Hall(f"{DEMO}wait 1s\n")
+    hall.serve(2)
+    hall.do("bookmark")
+    hall.do("fault", line="power-off worker-3", to="shared")
+    hall.serve()
+    hall.do("revisit", moment=1)
+    url = hall.browser.post(f"/class/{hall.id}/replay").url.removesuffix("/share")
+    run_jobs("tasks")
+
+    replay = unpack(hall.browser.get(url).text)
+
+    assert [each["machine"]["worker-3"]["power"] for each in endings(replay)] == ["on", "off", "on"]
 
 
 def test_an_earlier_engines_history_is_left_out_with_a_notice(demo):
