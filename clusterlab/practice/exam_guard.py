@@ -1,4 +1,4 @@
-"""Middleware that closes free play, other tasks, results, notes, chaos tests and kubeconfigs during a person's exam."""
+"""Middleware that closes free play, other tasks, results, notes, replays, chaos tests and kubeconfigs during an exam."""
 
 from collections.abc import Callable
 
@@ -20,7 +20,7 @@ from clusterlab.practice.catalog_views import resume_exam_page
 from clusterlab.practice.models import EXAM
 from simulation.kernel.reasons import Refused
 
-OPENS_LAB = ("landing", "latest-lab", "start-over", "what-if", "replay-try")
+OPENS_LAB = ("landing", "latest-lab", "start-over", "what-if")
 """The names of the routes that open a free lab when they get a POST."""
 KUBECONFIG, LESSON_ACTION = "kubeconfig", "lesson-act"
 TRACES = ("trace", "why", "rematch")
@@ -28,6 +28,8 @@ TRACES = ("trace", "why", "rematch")
 TASK, RESULTS, NOTES = "attempt-task", "attempt-results", "notes"
 CLOSED_PAGES = ("lab", "lesson-recording")
 CHAOS_TEST = ("chaos-test", "chaos-recording")
+REPLAYS = ("replays", "replay-share", "replay-try", "lab-replay", "class-replay")
+"""Titles and captions can hold notes. The player is public, so its own view closes drafts."""
 
 
 class ExamGuard:
@@ -99,7 +101,7 @@ def _is_attempt_page_closed(request: HttpRequest, route: str) -> bool:
 def _is_closed(request: HttpRequest, route: str) -> bool:
     if route in (TASK, RESULTS):
         return request.method != "POST" and _is_attempt_page_closed(request, route)
-    if route in (*CHAOS_TEST, *TRACES, NOTES):
+    if route in (*CHAOS_TEST, *TRACES, *REPLAYS, NOTES):
         return True
     if request.method != "POST":
         return _is_in_challenge(request) if route == "lesson" else route in CLOSED_PAGES

@@ -20,6 +20,7 @@ from django.views.decorators.http import conditional_page, require_http_methods,
 from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import admit_lab
 from clusterlab.content.sheets.cues import localize
+from clusterlab.practice.attempts import running_exam
 from clusterlab.replays import access, jobs, packer, ready_made
 from clusterlab.replays.models import ReplayCheckpoint, StoredReplay
 from clusterlab.runtime.labs import forks, lifecycle
@@ -67,6 +68,8 @@ def play(request: HttpRequest, id: str, is_file: bool = False) -> HttpResponse:
                 return _render_message(gettext("Recording the replay…"), ACCEPTED)
         if replay is None:
             return _render_message(describe_missing(), 404)
+        if replay.status == StoredReplay.DRAFT and running_exam(visitors.get_person(request)):
+            return _render_message(gettext("Your drafts aren’t available during an exam."), 409)
         _record_view(replay)
         page = _render_player(replay, is_file)
         response = conditional_page(lambda _: page)(request)

@@ -1,10 +1,12 @@
-"""Labs that can't be recorded, because they're graded or over a limit."""
+"""Replays that are refused: of graded work, over a limit, or during an exam."""
 
 from importlib import import_module
 
 import pytest
 from django.apps import apps
+from django.utils import timezone
 
+from clusterlab.practice.models import EXAM, Attempt
 from clusterlab.replays import limits
 from clusterlab.replays.models import StoredReplay
 from clusterlab.runtime.labs import forks, lifecycle
@@ -92,3 +94,28 @@ def test_an_owner_has_a_limited_number_of_replays(client, monkeypatch):
     monkeypatch.setattr(limits, "REPLAYS_MAX", 1)
     link = lifecycle.open_lab()
     assert [request_replay(client, link).status_code for _ in range(2)] == [302, 409]
+
+
+def test_an_exam_closes_recording_editing_and_drafts_but_not_published_replays(demo):
+    client, (user, _) = demo.client, an_instructor()
+    room = user.classes.create(sheet=DEMO, link=lifecycle.open_lab())
+    demo.record()
+    replay = StoredReplay.objects.get()
+    Attempt.objects.create(person=replay.person, mode=EXAM, limit_s=7200)
+    client.force_login(user)
+    pages = [demo.url, f"{demo.url}/file", f"{demo.url}/share", f"{demo.url}/try", "/replays"]
+
+    responses = [
+        *map(client.get, pages),
+        demo.manage(title="My notes", save=""),
+        request_replay(client, demo.link),
+        client.post(f"/class/{room.id}/replay"),
+    ]
+
+    assert [each.status_code for each in responses] == [409] * 8
+    assert StoredReplay.objects.get().title == replay.title
+    StoredReplay.objects.update(status=StoredReplay.PUBLISHED)
+    assert [client.get(url).status_code for url in pages] == [200, 200, 409, 409, 409]
+    StoredReplay.objects.update(status=StoredReplay.DRAFT)
+    Attempt.objects.update(finished_at=timezone.now())
+    assert [client.get(url).status_code for url in pages] == [200] * 5
