@@ -1,6 +1,7 @@
 """Root URL configuration. Middleware handles /healthz, /readyz and /metrics."""
 
 from django.urls import include, path
+from django.views.generic import RedirectView
 
 from clusterlab.chaos import views as chaos
 from clusterlab.classroom.views import kubeconfigs
@@ -50,6 +51,7 @@ urlpatterns = [
     path("words/<str:language>.js", views.words_script, name="words-script"),
     path("terminal/<str:language>.json", views.terminal, name="terminal"),
     path("schema/<str:language>/<str:name>.json", editor.schema, name="schema"),
+    path("static/vendor/OFL.txt", RedirectView.as_view(url="/static/vendor/NOTICES.txt")),
     path("teach/status", site_status, name="site-status"),
     path("", include("clusterlab.accounts.urls")),
     path("", include("clusterlab.replays.urls")),

@@ -20,10 +20,13 @@ from clusterlab.content import incidents
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks import registry
 from clusterlab.content.tasks.incident import INCIDENT_LEVEL, INCIDENT_TOPIC
-from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, TOPICS, Task
+from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, SURVIVAL_TITLE, TOPICS, Task
 from clusterlab.practice import attempts, coursework, history, limits, survival_path
 from clusterlab.practice.models import DRILL, EXAM, PRACTICE, Attempt, AttemptTask
 from clusterlab.practice.scores import Score, total_score
+
+SURVIVAL = "survival"
+"""These challenges have their own panel, so the task list only has them when this topic is requested."""
 
 
 @require_safe
@@ -35,7 +38,8 @@ def catalog(request: HttpRequest) -> HttpResponse:
     if timed and timed.mode == EXAM:
         return resume_exam_page(request, timed)
     topic, level = request.GET.get("topic", ""), request.GET.get("level", "")
-    topic, level = topic if topic in TOPICS else "", level if level in LEVELS else ""
+    topics = {SURVIVAL: SURVIVAL_TITLE, **TOPICS} if topic == SURVIVAL else TOPICS
+    topic, level = topic if topic in topics else "", level if level in LEVELS else ""
     context = _history(person, timed) if person else {}
     rows = _rows(history.best_scores(person) if person else {})
     context["suggested"] = _suggest(rows)
@@ -44,11 +48,11 @@ def catalog(request: HttpRequest) -> HttpResponse:
         "survival": survival_path.list_levels(person),
         "topic": topic,
         "level": level,
-        "topics": {key: gettext(label) for key, label in TOPICS.items()},
+        "topics": {key: gettext(label) for key, label in topics.items()},
         "levels": {key: gettext(label) for key, label in LEVELS.items()},
         "groups": {
             gettext(label): group
-            for key, label in TOPICS.items()
+            for key, label in topics.items()
             if topic in ("", key) and (group := [each for each in rows if each["topic"] == key])
         },
         "drill": {"tasks": limits.DRILL_TASKS, "minutes": limits.DRILL_S // 60},
@@ -84,11 +88,8 @@ def describe_running(attempt: Attempt) -> dict[str, Any]:
 
 def _rows(best: dict[str, tuple[int, int]]) -> list[dict[str, Any]]:
     """Return the entries of the task list, easiest first."""
-    rows = [
-        _row(task, best.get(name))
-        for name, task in registry.listed_tasks().items()
-        if not task.definition.survival
-    ]
+    tasks = sorted(registry.listed_tasks().values(), key=lambda task: task.definition.survival)
+    rows = [_row(task, best.get(task.name)) for task in tasks]
     rows.append(
         {
             "name": "incident",
@@ -111,7 +112,7 @@ def _suggest(rows: list[dict[str, Any]]) -> dict[str, Any]:
         best = row.get("best")
         return bool(best and best.points == best.most), row["name"] == "incident"
 
-    row = min(rows, key=rank)
+    row = min((each for each in rows if each["topic"] != SURVIVAL), key=rank)
     lesson = all_lessons().get(row.get("lesson", ""))
     picture = lesson.structure.picture if lesson else "lesson"
     return row | {"drawing": [f"drawings/{picture}.svg", "drawings/lesson.svg"]}
@@ -123,7 +124,7 @@ def _row(task: Task, best: tuple[int, int] | None) -> dict[str, Any]:
         "name": task.name,
         "title": text.title,
         "summary": text.summary,
-        "topic": definition.topic,
+        "topic": SURVIVAL if definition.survival else definition.topic,
         "level": definition.level,
         "lesson": definition.lesson,
         "is_build": definition.kind == BUILD,

@@ -125,6 +125,14 @@ def test_the_catalog_filters_by_topic_and_level(client):
     assert {NAME, "incident"} & offered(client, topic="troubleshooting") == {"incident"}
 
 
+def test_the_survival_topic_lists_only_the_survival_challenges(client):
+    challenges = offered(client, topic="survival")
+
+    assert {"survive-any-node", "survive-black-friday"} <= challenges
+    assert not challenges & offered(client)
+    assert "survive-black-friday" not in offered(client, topic="survival", level="easy")
+
+
 def test_the_catalog_suggests_an_easy_task_until_it_is_solved(client, attempt):
     def suggested() -> str:
         return re.findall(r'"primary" name="task" value="([^"]+)"', client.get("/tasks").text)[0]
