@@ -13,9 +13,9 @@ from clusterlab.jobs import queues
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import HEAVY
 from clusterlab.replays import limits, packer, ready_made
-from clusterlab.replays.history import History
-from clusterlab.replays.history_player import HistoryPlayer
 from clusterlab.replays.models import ReplayCheckpoint, StoredReplay
+from clusterlab.replays.transcript import Transcript
+from clusterlab.replays.transcript_player import TranscriptPlayer
 from clusterlab.runtime.models import Lab
 from simulation.kernel.meter import TooMuchWork
 from simulation.replay.recorder import ReplayRecorder, TooLong
@@ -30,11 +30,13 @@ def record(id: str, lab_id: str) -> None:
     if replay is None:
         return
     try:
-        history = History.of_class(replay.room) if replay.room else lab and History.of_lab(lab)
+        history = (
+            Transcript.of_class(replay.room) if replay.room else lab and Transcript.of_lab(lab)
+        )
         if not history or not history.segments:
             waiting.update(status=StoredReplay.NO_HISTORY)
             return
-        player = HistoryPlayer(history, recorder)
+        player = TranscriptPlayer(history, recorder)
         with recorder.meter.running():
             player.play()
         content = packer.finish(recorder, history.keys, history.is_partial)

@@ -23,8 +23,8 @@ from clusterlab.jobs import queues
 from clusterlab.labs.links import get_link_or_404
 from clusterlab.replays import access, jobs, limits, packer, ready_made
 from clusterlab.replays.forms import ChaptersForm, PublishForm
-from clusterlab.replays.history import is_free_class, is_free_lab
 from clusterlab.replays.models import StoredReplay
+from clusterlab.replays.transcript import is_free_class, is_free_lab
 from clusterlab.replays.viewer_views import describe_missing, refuse
 from clusterlab.runtime.models import Link
 

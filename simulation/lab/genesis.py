@@ -2,7 +2,7 @@
 
 from simulation.kernel.records import Record
 
-ENGINE = 13
+ENGINE = 14
 """Behaviour: raised, once a release, when the same journal would lead to another history."""
 
 LATE_DETECTION_ENGINE = 12

@@ -29,9 +29,8 @@ class Playback:
     def play_to(self, at: Instant, *, before_commands: bool = False) -> Lab:
         """Return the lab at an instant, with or without the commands of that instant."""
         while self._waiting and self._waiting[0].at <= at - before_commands:
-            due, command, id, actor = self._waiting.popleft()
-            self._advance(due)
-            self.lab.submit(command, id, actor)
+            self._advance(self._waiting[0].at)
+            self._waiting.popleft().apply(self.lab)
         self._advance(at)
         return self.lab
 

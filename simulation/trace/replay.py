@@ -2,12 +2,15 @@
 
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from simulation.containers.images.profiles import parse_reference
 from simulation.kernel.units import MINUTE, SECOND, Instant
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.ledger import Entry
 from simulation.kube.store.store import Change
 from simulation.lab.commands.base import CommandRecord
+from simulation.lab.lab import Lab
 from simulation.scenarios.runner import Runner, Snapshot, TooMuchWork
 from simulation.terminal.effects import KUBELET, Effects, is_action
 from simulation.trace import limits
@@ -17,13 +20,28 @@ QUIET = 7 * MINUTE
 EVENTS_PER_LOOK = 200
 
 
+class EngineUpdate(NamedTuple):
+    """The point in a lab's history at which a newer engine took over."""
+
+    from_engine: int
+    ran_until: Instant
+
+
 class Journaled(NamedTuple):
-    """A command from the lab's journal."""
+    """A command from the lab's journal, or an update between two of them."""
 
     at: Instant
-    command: CommandRecord
+    command: CommandRecord | EngineUpdate
     id: str
     actor: str
+
+    def apply(self, lab: Lab) -> None:
+        """Let it take effect now."""
+        if isinstance(self.command, EngineUpdate):
+            lab.genesis = replace(lab.genesis, engine=self.command.from_engine)
+            lab.update_engine(self.command.ran_until)
+        else:
+            lab.submit(self.command, self.id, self.actor)
 
 
 class Commit(NamedTuple):
@@ -66,10 +84,10 @@ class Replay:
 
     def play(self, journal: list[Journaled]) -> None:
         """Apply commands at their times. Raise TooMuchWork."""
-        for at, *command in journal:
-            self._advance(at)
+        for each in journal:
+            self._advance(each.at)
             self.played += self.effects is None
-            self.lab.submit(*command)  # type: ignore[arg-type]
+            each.apply(self.lab)
             self._read_ledger()
 
     def repeat_without(self, component: str, action: Journaled) -> None:

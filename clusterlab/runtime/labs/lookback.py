@@ -15,7 +15,6 @@ import logging
 import secrets
 from collections import OrderedDict
 from collections.abc import Iterator
-from functools import lru_cache
 from math import inf
 from threading import Lock, local
 from typing import Any, NamedTuple
@@ -24,20 +23,21 @@ import msgspec
 import redis
 from celery import shared_task
 from django.db import DatabaseError, close_old_connections
+from django.db.models import Q
 
 from clusterlab import clock
 from clusterlab.runtime import keys, limits, models
 from clusterlab.runtime.jobs import Job
-from clusterlab.runtime.labs.forks import find_ancestor_at, present_time
+from clusterlab.runtime.labs import history
+from clusterlab.runtime.labs.forks import find_ancestor_at
 from clusterlab.runtime.messaging import mailbox, publisher
 from clusterlab.runtime.storage import archive
-from clusterlab.runtime.storage.lab_cache import new_lab
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.units import MINUTE, Instant
 from simulation.lab.browser import Navigation
-from simulation.lab.genesis import ENGINE, LATE_DETECTION_ENGINE, STATE
+from simulation.lab.genesis import ENGINE, STATE
 from simulation.lab.inspect.network.page import describe_navigation
-from simulation.lab.lab import END_OF_TIME, Lab
+from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS
 
@@ -47,9 +47,6 @@ QUEUE = "replay"
 """The queue for dedicated lookback workers. The broker keeps its tasks in a Redis list with this name."""
 STEP = 5 * MINUTE
 """Lab time between two kept checkpoints: replaying that much takes some 20 ms."""
-GIST = {"machine": ("power", "cut"), "office": ("holder",), "pod": ("node",)}
-"""Tables of a frame, and the fields that must be equal where a past is played by another engine. In the
-rest, as in times and rates, most engines differ a little."""
 CHUNK_EVENTS = 1_000
 """Work between two looks at the clock."""
 PAGE_ROWS = 200
@@ -290,7 +287,6 @@ class Start(NamedTuple):
 
 def _nearest(row: models.Lab, at: Instant) -> Start:
     """Return the lab at the latest checkpoint before an instant; if none is so early, at the first."""
-    genesis = archive.genesis_of(row)
     with _lock:
         trail: dict[Instant, tuple[int, bytes]] = _trails.get(row.id, {})
         kept = [
@@ -302,88 +298,12 @@ def _nearest(row: models.Lab, at: Instant) -> Start:
         kept.append(msgspec.msgpack.decode(raw, type=archive.CachedCheckpoint))
     kept = [each for each in kept if each.at <= at and each.can_be_played]
     nearest = max(kept, key=lambda each: (each.at, each.seq), default=None)
-    every = archive.readable_checkpoints(row.id)
-    stored = every.filter(at__lte=at).first()
-    if nearest is not None and (stored is None or nearest.at >= stored.at):
-        return Start(archive.thaw(genesis, nearest), nearest.seq)
-    return _behind(row, stored, every.filter(at__gt=at).last())
-
-
-# --- the past of an earlier engine
-
-
-def _behind(
-    row: models.Lab, stored: models.Checkpoint | None, later: models.Checkpoint | None
-) -> Start:
-    """Return the lab at a checkpoint or at its beginning, and whether it can be played up to the next one.
-
-    Another engine could make another past of it. So what an earlier one played is played again only
-    where that leads to what was stored then.
-    """
-    if later and not can_replay(row, stored, later):
-        return Start(_thawed(row, stored or later), (stored or later).seq, False)
-    return Start(open_interval(row, stored, later), stored.seq if stored else 0)
-
-
-def open_interval(
-    row: models.Lab, stored: models.Checkpoint | None, later: models.Checkpoint | None
-) -> Lab:
-    """Return the lab at a checkpoint or at its start, with the rules that applied until the next checkpoint."""
-    universe = _thawed(row, stored)
-    if stored is None:
-        is_late = later is not None and later.engine <= LATE_DETECTION_ENGINE
-        universe.detect_late_until(END_OF_TIME if is_late else 0)
-    elif later is None:
-        universe.update_engine(present_time(row))
-    elif later.engine != stored.engine:
-        universe.update_engine(_thawed(row, later).late_detection_end)
-    return universe
-
-
-def can_replay(
-    row: models.Lab, stored: models.Checkpoint | None, later: models.Checkpoint | None
-) -> bool:
-    """Return whether the current engine may play the time between two neighboring checkpoints."""
-    if later is None or ENGINE in (later.engine, stored.engine if stored else None):
-        return True
-    return is_reproducible(row.id, stored.id if stored else None, later.id)
-
-
-@lru_cache(maxsize=limits.PROOFS_KEPT)
-def is_reproducible(lab: str, before: int | None, after: int) -> bool:
-    """Return whether the current engine reproduces a checkpoint from the previous one, or from the start."""
-    row = models.Lab.objects.get(id=lab)
-    start = models.Checkpoint.objects.get(id=before) if before else None
-    end = models.Checkpoint.objects.get(id=after)
-    universe, left = open_interval(row, start, end), limits.PROOF_EVENTS_MAX
-    rows = row.journal.filter(seq__gt=start.seq if start else 0, seq__lte=end.seq).order_by("seq")
-    for until, entry in [*((each.at, each) for each in rows), (end.at, None)]:
-        progress = universe.advance(max(universe.now, until), left)
-        left -= progress.events
-        if not progress.done:
-            return False
-        if entry:
-            archive.resubmit(universe, entry)
-    then = _thawed(row, end)
-    # It may have been stored between two events of one instant.
-    then.advance(end.at)
-    return _gist(universe) == _gist(then)
-
-
-def _gist(universe: Lab) -> dict[str, dict[str, list[Any]]]:
-    """Return what tells one past from another: what runs, who leads, and where each pod is."""
-    tables = FrameFolder(universe).snapshot()
-    return {
-        name: {key: [row[field] for field in fields] for key, row in tables.get(name, {}).items()}
-        for name, fields in GIST.items()
-    }
-
-
-def _thawed(row: models.Lab, stored: models.Checkpoint | None) -> Lab:
-    genesis = archive.genesis_of(row)
-    if stored is None:
-        return new_lab(genesis).universe
-    return archive.thaw(genesis, archive.to_cached_checkpoint(stored))
+    interval = history.find_interval(row, Q(at__lte=at))
+    if nearest is not None and (interval.start is None or nearest.at >= interval.start.at):
+        return Start(archive.thaw(archive.genesis_of(row), nearest), nearest.seq)
+    if (stored := interval.start or interval.end) and not interval.can_replay():
+        return Start(history.thaw(row, stored), stored.seq, False)
+    return Start(interval.open(), interval.seq)
 
 
 def _advance(

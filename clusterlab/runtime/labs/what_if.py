@@ -2,7 +2,7 @@
 
 from django.db.models import Q
 
-from clusterlab.runtime.labs import forks, lookback
+from clusterlab.runtime.labs import forks, history
 from clusterlab.runtime.models import JournalEntry, Lab, Link
 from clusterlab.runtime.storage import archive
 from simulation.kernel.units import Instant
@@ -21,16 +21,14 @@ def fork_at(lab: Lab, at: Instant, before_seq: int | None = None) -> Link | None
     if not before_seq:
         lab, at = forks.find_ancestor_at(lab, max(OPENS_AT, min(at, forks.present_time(lab))))
     earlier &= Q(at__lte=at)
-    checkpoints = archive.readable_checkpoints(lab.id)
-    stored, later = checkpoints.filter(earlier).first(), checkpoints.exclude(earlier).last()
-    is_stored = stored is not None and stored.at == at
-    if (lab.begins_at and not stored) or not (is_stored or lookback.can_replay(lab, stored, later)):
+    _, stored, later = interval = history.find_interval(lab, earlier)
+    if not (stored and stored.at == at) and not interval.can_replay():
         return None
-    entries = lab.journal.filter(earlier, seq__gt=stored.seq if stored else 0).order_by("seq")
+    entries = lab.journal.filter(earlier, seq__gt=interval.seq).order_by("seq")
     checkpoint = archive.to_cached_checkpoint(stored) if stored else None
     if not stored and later and later.engine <= LATE_DETECTION_ENGINE:
         # Without a checkpoint from that engine, the fork would replay node failures with the current timing.
-        start = lookback.open_interval(lab, None, later).freeze()
+        start = interval.open().freeze()
         checkpoint = archive.CachedCheckpoint(0, OPENS_AT, start, STATE, LATE_DETECTION_ENGINE)
     return forks.copy_history(lab, archive.RestoreSource(checkpoint, list(entries)), at)
 

@@ -4,6 +4,7 @@ import pytest
 
 from clusterlab.replays.models import ReplayCheckpoint
 from clusterlab.runtime import limits as runtime_limits
+from clusterlab.runtime.labs import history
 from clusterlab.runtime.labs.what_if import fork_at
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage.database import DatabaseUnavailable
@@ -163,12 +164,21 @@ def test_a_paused_class_that_returns_to_a_bookmark_starts_a_chapter():
 
 
 def test_an_earlier_engines_history_is_left_out_with_a_notice(demo):
+def test_an_earlier_engines_history_is_recorded_if_it_leads_to_what_was_stored(demo):
     demo.do("power-off", node="worker-1")
     demo.save()
     demo.link.lab.checkpoints.update(engine=ENGINE - 1)
-    assert demo.record() is None and "earlier release" in demo.manage().text
-    demo.do("power-off", node="worker-2")
+
+    replay = demo.record()
+
+    assert commands(replay) == ["power-off worker-1"] and not replay["is_partial"]
+
+
+def test_an_earlier_engines_other_history_is_left_out_with_a_notice(demo, monkeypatch):
+    monkeypatch.setattr(history, "is_reproducible", lambda *_: False)
+    demo.do("power-off", node="worker-1")
     demo.save()
+    demo.link.lab.checkpoints.update(engine=ENGINE - 1)
     demo.do("add-worker")
 
     replay = demo.record()

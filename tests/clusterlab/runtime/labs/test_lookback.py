@@ -9,7 +9,7 @@ import pytest
 from clusterlab.runtime import keys, limits
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.loop import Host
-from clusterlab.runtime.labs import lookback
+from clusterlab.runtime.labs import history, lookback
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.models import Lab as LabRow
@@ -118,7 +118,7 @@ def test_dragging_along_the_timeline_starts_from_checkpoints_left_on_the_way(
     living: HostedLab, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     lookback.frame_at(living.id, living.universe.now)
-    monkeypatch.setattr(lookback, "new_lab", lambda genesis: pytest.fail("from the beginning"))
+    monkeypatch.setattr(history, "new_lab", lambda genesis: pytest.fail("from the beginning"))
 
     earlier = lookback.frame_at(living.id, living.universe.now - 3 * MINUTE)
 
@@ -162,8 +162,8 @@ def test_what_one_look_does_not_finish_the_next_one_goes_on_with(
     at = living.universe.now - MINUTE
     monkeypatch.setattr(lookback, "CHUNK_EVENTS", 200)
     born = []
-    create = lookback.new_lab
-    monkeypatch.setattr(lookback, "new_lab", lambda genesis: born.append(1) or create(genesis))
+    create = history.new_lab
+    monkeypatch.setattr(history, "new_lab", lambda genesis: born.append(1) or create(genesis))
 
     looks = 0
     told = None

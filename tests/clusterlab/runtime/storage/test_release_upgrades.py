@@ -10,7 +10,7 @@ from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.host import persistence
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.loop import Host
-from clusterlab.runtime.labs import forks, lifecycle, lookback, what_if
+from clusterlab.runtime.labs import forks, history, lifecycle, lookback, what_if
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Pin
 from clusterlab.runtime.storage import archive, lab_cache
 from simulation.kernel.dice import Dice
@@ -20,6 +20,9 @@ from simulation.lab import genesis, migrations
 from simulation.lab import lab as lab_module
 from simulation.lab.migrations import Tree
 from simulation.lab.setup.initial_world import OPENS_AT
+from simulation.trace.diagram import trace_action
+from simulation.trace.history import Playback
+from simulation.why.story import tell_story
 from tests.stored import SAMPLES, Sample, StoredLab
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -61,6 +64,7 @@ def update(monkeypatch: pytest.MonkeyPatch, engine: int = 1, state: int = 1) -> 
         lab_module,
         migrations,
         archive,
+        history,
         lookback,
         lab_cache,
         lifecycle,
@@ -78,7 +82,7 @@ def update(monkeypatch: pytest.MonkeyPatch, engine: int = 1, state: int = 1) -> 
         steps = {**migrations.MIGRATIONS, now["STATE"] - 1: step}
         monkeypatch.setattr(migrations, "MIGRATIONS", steps)
     lookback._trails.clear()
-    lookback.is_reproducible.cache_clear()
+    history.is_reproducible.cache_clear()
 
 
 def taken(host: Host, lab: str) -> HostedLab:
@@ -194,7 +198,7 @@ def test_a_past_before_the_first_checkpoint_is_played_if_it_leads_there(
     taken(Host("a"), lab)
 
     same = lookback.frame_at(lab, 3 * MINUTE)
-    lookback.is_reproducible.cache_clear()
+    history.is_reproducible.cache_clear()
     other_dice(monkeypatch)
     other = lookback.frame_at(lab, 3 * MINUTE)
 
@@ -214,7 +218,7 @@ def test_a_long_past_is_not_played_to_see_whether_it_can_be(
     told = lookback.frame_at(lab, second.at - 1)
 
     assert told and told["at"] == first.at
-    assert lookback.is_reproducible.cache_info().maxsize == limits.PROOFS_KEPT
+    assert history.is_reproducible.cache_info().maxsize == limits.PROOFS_KEPT
 
 
 def test_a_new_schema_alone_changes_no_rules(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -315,3 +319,47 @@ def test_a_node_failure_keeps_the_timing_of_the_engine_that_ran_it(lost: str) ->
         rows = state["story"].values()
         times = [row["at"] for row in rows if row["reason"]["key"] == "node-not-ready"]
         assert times == [pytest.approx(marked, abs=100)]
+
+
+def stored_outages() -> tuple[Lab, HostedLab]:
+    """Return an updated lab whose worker-3 was lost and repaired, and whose worker-4 is still off."""
+    sample = next(each for each in SAMPLES if each.release.engine == 13)
+    lab, _ = restore(sample, "outages")
+    hosted = taken(Host("a"), lab)
+    return Lab.objects.get(id=lab), hosted
+
+
+def story_at(lab: Lab, at: int) -> list[str]:
+    """Return the keys of the ledger entries that the steps of Why? are about."""
+    steps = tell_story(lambda since: history.load_history(lab, since, at, 100), "outage", at)
+    return [step.cue.entry.reason.key for step in steps]
+
+
+def test_why_explains_an_outage_from_before_an_update() -> None:
+    lab, _ = stored_outages()
+
+    assert {"machine-off", "node-not-ready"} <= set(story_at(lab, 9 * MINUTE))
+
+
+def test_why_and_a_trace_follow_an_outage_across_an_update() -> None:
+    lab, hosted = stored_outages()
+    hosted.universe.advance(lab.reached + 5 * MINUTE)
+    now, entries = hosted.universe.now, hosted.universe.world.ledger.entries
+    evicted = next(each for each in entries.values() if each.at > lab.reached + MINUTE)
+
+    past = history.load_history(lab, 11 * MINUTE, now, 100)
+
+    assert past and "machine-off" in story_at(lab, now)
+    assert Playback(past).play_to(now).world.ledger.entries[evicted.id] == evicted
+    action = next(e for e in reversed(entries.values()) if e.reason.key == "machine-off")
+    assert trace_action(*past, action.id, action.at)["steps"]
+
+
+def test_why_has_no_steps_for_a_past_that_the_new_rules_would_change(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    other_dice(monkeypatch)
+    history.is_reproducible.cache_clear()
+    lab, _ = stored_outages()
+
+    assert story_at(lab, 9 * MINUTE) == []

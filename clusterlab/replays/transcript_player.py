@@ -1,12 +1,13 @@
-"""Plays a history into a recorder, and notices what a copy of its lab would reveal."""
+"""Plays a transcript into a recorder, and notices what a copy of its lab would reveal."""
 
 import re
 from collections.abc import Iterator
 
 from clusterlab.classroom.live.journal_lines import command_lines, typed_line
-from clusterlab.replays.history import History, Segment, Step
 from clusterlab.replays.secret_values import find_entries
+from clusterlab.replays.transcript import Segment, Step, Transcript
 from clusterlab.runtime.labs.forks import ONE_ACTION
+from clusterlab.runtime.labs.history import open_updated
 from clusterlab.runtime.messaging.status_reports import ROUTINE_PATH
 from clusterlab.runtime.mirror.secret_masking import API_KEY, mask_command
 from clusterlab.runtime.models import JournalEntry
@@ -36,11 +37,11 @@ SCALING, CLICK_GAP = "scale ", 15 * SECOND
 """Clicks on one workload's + and − are one action while they follow each other this closely."""
 
 
-class HistoryPlayer:
-    """Records one history."""
+class TranscriptPlayer:
+    """Records one transcript."""
 
-    def __init__(self, history: History, recorder: ReplayRecorder) -> None:
-        self._history, self._recorder = history, recorder
+    def __init__(self, transcript: Transcript, recorder: ReplayRecorder) -> None:
+        self._transcript, self._recorder = transcript, recorder
         self.has_secrets = False
         """Whether the lab has had Secrets that its scenario doesn't, even if only in a file or a command."""
         self.has_keys = False
@@ -51,7 +52,7 @@ class HistoryPlayer:
     def play(self) -> None:
         """Record every segment."""
         self._check_length()
-        for segment in self._history.segments:
+        for segment in self._transcript.segments:
             self._play_segment(segment)
         recorder, fresh = self._recorder, SecretLog()
         if found := find_entries(recorder.secrets, recorder.meter):
@@ -60,22 +61,25 @@ class HistoryPlayer:
 
     def _check_length(self) -> None:
         """Refuse a history that is clearly too long, without playing it."""
-        segments, chapters, duration = self._history.segments, 1, 0
+        segments, chapters, duration = self._transcript.segments, 1, 0
         counts_actions = sum(len(each.steps) for each in segments) >= limits.REPLAY_CHAPTERS_MAX
         seen: set[tuple[str, Instant]] = set()
         for segment in segments:
-            start = segment.checkpoint.at if segment.checkpoint else OPENS_AT
+            checkpoint = segment.intervals[0].start
+            start = checkpoint.at if checkpoint else OPENS_AT
             repeated = _list_repeated(segment, seen)
             seen.update(_key(each) for each in segment.steps if isinstance(each, JournalEntry))
             duration += segment.until - (repeated[-1].at if repeated else start)
             check_length(chapters, duration)
             if counts_actions:
-                for _ in _find_actions(_open(segment), segment.steps[len(repeated) :]):
+                for _ in _find_actions(
+                    open_updated(segment.intervals), segment.steps[len(repeated) :]
+                ):
                     chapters += 1
                     check_length(chapters, duration)
 
     def _play_segment(self, segment: Segment) -> None:
-        lab, repeated = _open(segment), _list_repeated(segment, self._played)
+        lab, repeated = open_updated(segment.intervals), _list_repeated(segment, self._played)
         for text in lab.world.outside.files.values():
             self._inspect(text)
         for entry in repeated:
@@ -128,7 +132,7 @@ class HistoryPlayer:
 
     def _find_keys(self, text: str) -> None:
         self._recorder.meter.spend(len(text))
-        self.has_keys |= bool(API_KEY.search(text)) or any(e in text for e in self._history.keys)
+        self.has_keys |= bool(API_KEY.search(text)) or any(e in text for e in self._transcript.keys)
 
 
 def _list_repeated(segment: Segment, played: set[tuple[str, Instant]]) -> list[JournalEntry]:
@@ -175,13 +179,6 @@ def _joins(entry: JournalEntry, action: str, latest: tuple[str, Instant]) -> boo
 
 def _key(entry: JournalEntry) -> tuple[str, Instant]:
     return entry.command_id, entry.at
-
-
-def _open(segment: Segment) -> Lab:
-    genesis = archive.genesis_of(segment.lab)
-    if segment.checkpoint is None:
-        return new_lab(genesis).universe
-    return archive.thaw(genesis, archive.to_cached_checkpoint(segment.checkpoint))
 
 
 def _describe(entry: JournalEntry) -> tuple[str, str]:

@@ -1,4 +1,4 @@
-"""Finds the history of a lab or a class: where it can be replayed from, and what was typed."""
+"""The transcript of a lab or a class: where it can be replayed from, and what was typed."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -10,21 +10,20 @@ from clusterlab.lessons.models import Run
 from clusterlab.practice.models import AttemptTask
 from clusterlab.replays import limits
 from clusterlab.runtime.labs.forks import count_shared_commands, present_time
-from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Link, Pin
-from clusterlab.runtime.storage import archive, read_lines
+from clusterlab.runtime.labs.history import Interval, list_playable
+from clusterlab.runtime.models import JournalEntry, Lab, Link, Pin
+from clusterlab.runtime.storage import read_lines
 from clusterlab.runtime.storage.read_lines import ReadLine
 from simulation.kernel.units import Instant
-from simulation.lab.genesis import ENGINE
 from simulation.replay.recorder import TooLong
 
 Step = JournalEntry | ReadLine
 
 
 class Segment(NamedTuple):
-    """A stretch of one lab's history. Without a checkpoint, it starts when the lab opened."""
+    """A stretch of one lab's history."""
 
-    lab: Lab
-    checkpoint: Checkpoint | None
+    intervals: list[Interval]
     steps: list[Step]
     until: Instant
 
@@ -65,8 +64,8 @@ def _list_lab_ids(room: Classroom) -> set[str]:
     return ids | {room.link.lab_id} if room.link else ids
 
 
-class History:
-    """Some labs, oldest first."""
+class Transcript:
+    """What happened in some labs, oldest first, including the read-only lines that no journal has."""
 
     def __init__(self, labs: list[Lab]) -> None:
         links = Link.objects.filter(lab__in=labs)
@@ -75,7 +74,7 @@ class History:
         self.is_partial = False
 
     @classmethod
-    def of_lab(cls, lab: Lab) -> "History":
+    def of_lab(cls, lab: Lab) -> "Transcript":
         """Return what led to a lab's present. Whatever was undone isn't part of it."""
         history = cls(list_lineage(lab))
         history.is_partial = bool(history.labs[0].begins_at)
@@ -93,7 +92,7 @@ class History:
         return history
 
     @classmethod
-    def of_class(cls, room: Classroom) -> "History":
+    def of_class(cls, room: Classroom) -> "Transcript":
         """Return everything that happened in a class's shared labs, including what the class went back from."""
         ids = _list_lab_ids(room)
         history = cls(list(Lab.objects.filter(id__in=ids).order_by("created_at")))
@@ -105,18 +104,17 @@ class History:
         return history
 
     def _add(self, lab: Lab, steps: list[Step], until: Instant) -> None:
-        """Add the part of a lab's history that the current engine played."""
-        is_old = lab.engine != ENGINE or lab.checkpoints.exclude(engine=ENGINE).exists()
-        self.is_partial |= is_old
-        start = None
-        if is_old or lab.begins_at:
-            start = archive.readable_checkpoints(lab.id).filter(engine=ENGINE, at__lte=until).last()
-            if start is None:
-                return
+        """Add the part of a lab's history that the current engine can play."""
+        intervals = list_playable(lab, lab.begins_at - 1, until)
+        start = intervals[0].start if intervals else None
+        self.is_partial |= not intervals or bool(start and start.at > lab.begins_at)
+        if not intervals:
+            return
+        if start:
             # A checkpoint includes the entry with its number, but a line with that number came later.
             steps = [e for e in steps if _order(e) >= (start.seq, True, start.at)]
         steps = sorted((each for each in steps if each.at <= until), key=_order)
-        self.segments.append(Segment(lab, start, steps, until))
+        self.segments.append(Segment(intervals, steps, until))
 
 
 def _order(step: Step) -> tuple[int, bool, Instant]:
