@@ -163,7 +163,6 @@ def test_a_paused_class_that_returns_to_a_bookmark_starts_a_chapter():
     assert [each["machine"]["worker-3"]["power"] for each in endings(replay)] == ["on", "off", "on"]
 
 
-def test_an_earlier_engines_history_is_left_out_with_a_notice(demo):
 def test_an_earlier_engines_history_is_recorded_if_it_leads_to_what_was_stored(demo):
     demo.do("power-off", node="worker-1")
     demo.save()
