@@ -1,6 +1,7 @@
 """The parts of launches and rosters that ClusterLab reads."""
 
 from typing import Annotated, Any
+from xml.sax.saxutils import unescape
 
 from msgspec import Meta, Struct, field
 
@@ -60,6 +61,11 @@ class RosterEntry(Person):
     user_id: Id | int
     status: str | None = None
     lis_person_sourcedid: str | None = None
+
+    def __post_init__(self) -> None:
+        # Moodle escapes &, < and > in its rosters, but not in its launches.
+        for name in ("name", "given_name", "family_name", "email", "lis_person_sourcedid"):
+            setattr(self, name, unescape(getattr(self, name) or ""))
 
 
 class RosterPage(Struct):

@@ -9,8 +9,8 @@ from clusterlab.classroom.views import flash
 from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.models import Staff
 from clusterlab.courses.views.pages import render_staff_page
-from clusterlab.lti import limits, score_queue
-from clusterlab.lti.models import Context, Platform
+from clusterlab.lti import columns, limits, score_queue
+from clusterlab.lti.models import Context, Platform, Score
 
 
 @for_staff
@@ -27,7 +27,10 @@ def status(request: HttpRequest, staff: Staff) -> HttpResponse:
         "failed_count": failed.filter(send_at=None).count(),
         "sent_count": scores.filter(send_at=None, sent__has_key="scoreGiven").count(),
         "waiting_count": scores.exclude(send_at=None).count(),
-        "links": context.links.filter(assignment__in=staff.course.assignments.all())
+        "links": context.links.filter(
+            assignment__in=staff.course.assignments.all(), is_retired=False
+        )
+        .exclude(resource_link_id="", lineitem_url="", lookup_at=None)
         .select_related("assignment")
         .order_by("id"),
         "left_out": staff.course.students.exclude(lti_member__is_active=True),
@@ -38,8 +41,10 @@ def status(request: HttpRequest, staff: Staff) -> HttpResponse:
 @for_instructors
 @require_POST
 def sync_now(request: HttpRequest, staff: Staff) -> HttpResponse:
-    """Queue a roster sync."""
-    get_object_or_404(Context, course=staff.course).request_sync()
+    """Queue a roster sync, and a check that the grade columns still exist."""
+    context = get_object_or_404(Context, course=staff.course)
+    context.request_sync()
+    columns.request_lookup(context.links.exclude(lineitem_url=""))
     flash.add(
         request,
         gettext("The roster will sync in a few seconds. Reload this page to see the result."),
@@ -53,9 +58,22 @@ def send_again(request: HttpRequest, staff: Staff) -> HttpResponse:
     """Queue the scores that failed."""
     context = get_object_or_404(Context, course=staff.course)
     score_queue.enqueue(score_queue.failed(context))
+    return _send_soon(request, context)
+
+
+@for_instructors
+@require_POST
+def send_all_again(request: HttpRequest, staff: Staff) -> HttpResponse:
+    """Queue every score, including those that the LMS has already accepted."""
+    context = get_object_or_404(Context, course=staff.course)
+    score_queue.resend(Score.objects.filter(link__context=context))
+    return _send_soon(request, context)
+
+
+def _send_soon(request: HttpRequest, context: Context) -> HttpResponse:
     Platform.objects.filter(pk=context.platform_id).update(next_call_at=0)
     flash.add(
         request,
         gettext("The scores will be sent in a few seconds. Reload this page to see the result."),
     )
-    return redirect(f"{staff.course.url}/lms")
+    return redirect(f"{context.course.url}/lms")

@@ -1,4 +1,4 @@
-"""The Celery job that sends scores and syncs rosters.
+"""The Celery job that sends scores, looks up grade columns and syncs rosters.
 
 Only one runs at a time on the whole site, so a slow LMS occupies one worker thread at most and grading
 continues on the others. Platforms take turns, and one that is down is left alone for a while.
@@ -11,7 +11,7 @@ from clusterlab import clock
 from clusterlab.jobs import lease
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import GRADING
-from clusterlab.lti import limits, roster, score_sender
+from clusterlab.lti import columns, limits, roster, score_sender
 from clusterlab.lti.models import Platform
 from clusterlab.lti.reasons import Failure
 
@@ -25,12 +25,14 @@ def work() -> None:
 
 
 def _take_turn() -> bool:
-    """Sync one roster and send one score. Return whether either was due."""
+    """Sync one roster, look up one column and send one score. Return whether any was due."""
     if context := roster.claim():
         _call(context.platform, partial(roster.sync, context, lease.check))
+    if link := columns.claim():
+        _call(link.context.platform, partial(columns.look_up, link))
     if score := score_sender.claim():
         _call(score.link.context.platform, partial(score_sender.send, score))
-    return bool(context or score)
+    return bool(context or link or score)
 
 
 def _call(platform: Platform, call: Callable[[], None]) -> None:

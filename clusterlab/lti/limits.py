@@ -43,6 +43,12 @@ UNPUBLISHED_TRIES_MAX = 2_900
 take about four months."""
 ROSTER_FRESH_S = 3_600
 """A launch syncs the roster if the last sync is older than this."""
+ROSTER_AGE_S_MAX = 86_400
+"""A course that is in use syncs this often without a launch, because students stay signed in."""
+COURSE_IN_USE_DAYS = 14
+"""A course is in use for this long after a launch or a visit by its staff."""
+LOOKUP_TRIES_MAX = 30
+"""Tries to find a new activity's grade column. They take almost a day, and then the selection counts as abandoned."""
 ROSTER_TRIES_MAX = 8
 """Tries to sync a roster before waiting for the next launch."""
 COPIED_EXAM_WAIT_DAYS = 365

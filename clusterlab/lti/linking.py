@@ -11,7 +11,16 @@ from clusterlab.courses import limits as course_limits
 from clusterlab.courses.lifecycle import creation
 from clusterlab.courses.lifecycle.creation import replace_room_code
 from clusterlab.courses.models import EXAM, INSTRUCTOR, Assignment, Course
-from clusterlab.lti import addresses, claims, limits, people, roster, score_queue
+from clusterlab.lti import (
+    addresses,
+    claims,
+    columns,
+    limits,
+    people,
+    roster,
+    score_queue,
+    staff_roles,
+)
 from clusterlab.lti.models import Context, Link, Member, Platform
 from clusterlab.lti.reasons import Failure
 
@@ -20,7 +29,8 @@ class Arrival(NamedTuple):
     """Who has launched, and where."""
 
     context: Context
-    person: User | Member
+    person: User | Member | None
+    """None for a member of the staff who has launched as a student. Such a launch signs nobody in."""
     link: Link | None
 
 
@@ -28,10 +38,9 @@ def admit(platform: Platform, launch: claims.Launch) -> Arrival:
     """Apply a launch to the database. This doesn't sign anyone in."""
     if launch.context is None:
         raise Failure("no-context")
-    if launch.role in ("", claims.LEARNER):
-        # This comes first, so that a former instructor loses their rights even if the launch fails.
-        for known in platform.contexts.filter(context_id=launch.context.id):
-            people.remove_staff(known, launch.sub)
+    # This comes first, so that the roster is asked about a former instructor even if the launch fails.
+    for known in platform.contexts.filter(context_id=launch.context.id):
+        staff_roles.question_role(known, launch.sub, launch.role)
     if not launch.role:
         raise Failure("no-role")
     if launch.picker and launch.role != INSTRUCTOR:
@@ -50,8 +59,10 @@ def admit(platform: Platform, launch: claims.Launch) -> Arrival:
     return Arrival(context, person, link)
 
 
-def _update_person(context: Context, launch: claims.Launch) -> Member | User:
+def _update_person(context: Context, launch: claims.Launch) -> Member | User | None:
     if launch.role == claims.LEARNER:
+        if staff_roles.find(context, launch.sub):
+            return None
         school_id = claims.text_in(launch.lis, "person_sourcedid")
         member = people.update_student(context, launch.sub, launch, school_id)
         if member.student.dropped_at:
@@ -87,12 +98,16 @@ def _context(platform: Platform, launch: claims.Launch, place: claims.Place) -> 
     # This also locks the platform.
     Platform.objects.filter(pk=platform.pk).update(launched_at=dates.now())
     context = platform.contexts.select_for_update().filter(context_id=place.id).first()
+    title = claims.printable(place.title or place.label, course_limits.TITLE_CHARACTERS_MAX)
     if context is None:
-        title = claims.printable(place.title or place.label, 200) or place.id
-        course = creation.create_course(None, title, claims.text_in(launch.custom, "timezone"))
+        zone = claims.text_in(launch.custom, "timezone")
+        course = creation.create_course(None, title or place.id, zone)
         # Students who used the join link would be unknown to the LMS.
         Course.objects.filter(pk=course.pk).update(is_open=False, needs_class_code=True)
         context = Context(platform=platform, context_id=place.id, course=course)
+    elif title and title != context.title:
+        Course.objects.filter(pk=context.course_id, title=context.title).update(title=title)
+    context.title = title or context.title
     roster_url = checked_url(launch.roster.context_memberships_url if launch.roster else "")
     lineitems_url = checked_url(launch.grades.lineitems if launch.grades else "")
     context.roster_url = roster_url or context.roster_url
@@ -120,15 +135,11 @@ def _link(context: Context, launch: claims.Launch) -> Link | None:
         raise Failure("no-assignment")
     _refuse_deleted(link.assignment, launch)
     column = checked_url(launch.grades.lineitem if launch.grades else "") or link.lineitem_url
-    if (activity, column) != (link.resource_link_id, link.lineitem_url):
-        is_new_column = column != link.lineitem_url
-        link.resource_link_id, link.lineitem_url = activity, column
-        link.save()
-        if is_new_column:
-            link.scores.update(sent={}, is_submitted=False)
-        # If the instructor selected other content, the old assignment must stop writing to this column.
-        context.links.filter(resource_link_id=activity).exclude(pk=link.pk).update(lineitem_url="")
-        score_queue.add_link(link)
+    if link.is_retired or (activity, column) != (link.resource_link_id, link.lineitem_url):
+        link.resource_link_id = activity
+        columns.connect(link, column)
+        # The instructor may have selected other content for this activity.
+        columns.retire(context.links.filter(resource_link_id=activity).exclude(pk=link.pk))
     return link
 
 

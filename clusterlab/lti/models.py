@@ -105,6 +105,8 @@ class Context(models.Model):
     platform = models.ForeignKey(Platform, on_delete=models.CASCADE, related_name="contexts")
     context_id = models.CharField(max_length=limits.ID_CHARACTERS_MAX)
     course = models.OneToOneField(Course, on_delete=models.CASCADE, related_name="lti_context")
+    title = models.TextField(default="", db_default="")
+    """Its title in the latest launch. The course has the same one, unless an instructor has renamed it."""
     roster_url = models.TextField(default="")
     lineitems_url = models.TextField(default="")
     sync_at = models.FloatField(null=True, db_index=True)
@@ -133,7 +135,7 @@ class Context(models.Model):
 
 
 class InstructorLaunch(models.Model):
-    """Marks a staff member whose latest launch called them an instructor (staff_roles.py)."""
+    """Marks a staff member whom a launch has called an instructor (staff_roles.py)."""
 
     staff = models.OneToOneField(Staff, on_delete=models.CASCADE, related_name="+")
     listed_as = models.CharField(max_length=10, default="")
@@ -148,6 +150,10 @@ class Member(models.Model):
     student = models.OneToOneField(Student, on_delete=models.CASCADE, related_name="lti_member")
     is_active = models.BooleanField(default=True)
     """Whether the LMS lists them as a student. If it doesn't, their grades are kept but not sent."""
+    was_listed = models.BooleanField(default=False, db_default=False)
+    """A roster has listed them as a student. Until then, they may be a teacher who has switched roles."""
+    has_launch_name = models.BooleanField(default=False, db_default=False)
+    """Their name came from a launch. Moodle's rosters ignore the site's name order, so they don't replace it."""
 
     class Meta:
         """A person appears once in a course."""
@@ -169,6 +175,11 @@ class Link(models.Model):
     """The LMS's ID for the activity. It's unknown until the first launch."""
     lineitem_url = models.TextField(default="")
     """Its grade column."""
+    lookup_at = models.FloatField(null=True, db_index=True)
+    """When to look up its grade column, or None if no lookup is waiting (columns.py)."""
+    lookup_tries = models.IntegerField(default=0, db_default=0)
+    is_retired = models.BooleanField(default=False, db_default=False)
+    """The activity has other content now, or its column was deleted. Its copies still need the key."""
 
     class Meta:
         """An activity is linked once."""
@@ -194,6 +205,8 @@ class Score(models.Model):
     """The timestamp of the last try, or 0 if there has been none."""
     sent: Any = models.JSONField(default=dict)
     """What the LMS is known to have. It's empty while that is uncertain."""
+    is_clearable = models.BooleanField(default=False, db_default=False)
+    """The LMS may have a score that ClusterLab put there. No other grade is ever cleared."""
     is_submitted = models.BooleanField(default=False, db_default=False)
     """The LMS has recorded a submission, so later scores are corrections."""
     error = models.CharField(max_length=30, default="")

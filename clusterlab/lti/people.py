@@ -8,6 +8,7 @@ from django.dispatch import receiver
 from django.utils.translation import gettext
 
 from clusterlab import clock
+from clusterlab.courses import dates
 from clusterlab.courses import limits as course_limits
 from clusterlab.courses.lifecycle.merge import merging
 from clusterlab.courses.models import Student
@@ -31,16 +32,15 @@ def update_staff(context: Context, sub: str, person: claims.Person) -> User:
     return account.user
 
 
-def remove_staff(context: Context, sub: str) -> None:
-    """Take away any staff role that a person has in the course."""
-    account = {"user__lti_account__platform": context.platform, "user__lti_account__sub": sub}
-    context.course.staff.filter(**account).delete()
+def remove_staff_from_students(context: Context, subs: set[str]) -> None:
+    """Take people whom a sync has confirmed as staff out of the gradebook, without deleting any records.
 
-
-def remove_unused_student(context: Context, sub: str) -> None:
-    """Delete the student that an earlier sync created for an assistant, unless it has any records."""
-    students = context.course.students.filter(lti_member__sub=sub)
+    A sync adds a non-editing teacher as a student, and so does a teacher's first launch in a switched role.
+    Someone who really was a student keeps their place.
+    """
+    students = context.course.students.filter(lti_member__sub__in=subs)
     students.filter(signed_in_at=None, adjustments=None, attendance=None).delete()
+    students.filter(lti_member__was_listed=False).update(dropped_at=dates.now())
 
 
 def update_student(context: Context, sub: str, person: claims.Person, school_id: str) -> Member:
@@ -52,7 +52,12 @@ def update_student(context: Context, sub: str, person: claims.Person, school_id:
             raise Failure("course-full", course_limits.STUDENTS_MAX)
         student = Student.objects.create(course=context.course, name=sub[:200])
         member = Member.objects.create(context=context, sub=sub, student=student, is_active=False)
-    details = {"name": person.full_name, "email": claims.printable(person.email, 254)}
+    if isinstance(person, claims.RosterEntry):
+        member.was_listed = True
+    elif person.full_name:
+        member.has_launch_name = True
+    member.save(update_fields=["was_listed", "has_launch_name"])
+    details = {"name": new_name(member, person), "email": claims.printable(person.email, 254)}
     school_id = claims.printable(school_id, 100)
     if school_id and not students.filter(school_id=school_id).exists():
         details["school_id"] = school_id
@@ -62,6 +67,12 @@ def update_student(context: Context, sub: str, person: claims.Person, school_id:
         member.save(update_fields=["is_active"])
         score_queue.add_member(member)
     return member
+
+
+def new_name(member: Member, person: claims.Person) -> str:
+    """Return the name that a launch or a roster gives a student, or "" to keep their current one."""
+    is_outranked = member.has_launch_name and isinstance(person, claims.RosterEntry)
+    return "" if is_outranked else person.full_name
 
 
 @receiver(merging)

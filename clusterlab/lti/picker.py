@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST
 
+from clusterlab import clock
 from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.models import INSTRUCTOR, Assignment
 from clusterlab.lti import (
@@ -37,6 +38,7 @@ def start(
     """Show the picker to an instructor whose launch has been verified."""
     if not addresses.https_origin(settings.deep_link_return_url):
         raise Failure("not-https", settings.deep_link_return_url)
+    assert arrival.person is not None
     pick = {
         "context": arrival.context.pk,
         "user": arrival.person.pk,
@@ -96,7 +98,7 @@ def _create_link(
     link: Link | None = context.links.filter(key=data["key"]).first()
     if link is None:
         assignment = _assignment(context, existing, form)
-        link = Link(context=context, key=data["key"], assignment=assignment)
+        link = Link(context=context, key=data["key"], assignment=assignment, lookup_at=clock.time())
     if link.assignment is None:
         raise Failure("no-assignment")
     link.save()

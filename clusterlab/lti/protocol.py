@@ -247,7 +247,19 @@ def _refusal(response: requests.Response, reason: str) -> Failure:
     if status >= 500 or status in (HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.REQUEST_TIMEOUT):
         return Failure("busy", f"HTTP {status}")
     is_json = "json" in response.headers.get("Content-Type", "")
-    return Failure(reason, f"HTTP {status} {response.text[:200] if is_json else ''}", status)
+    return Failure(reason, f"HTTP {status} {_read_error(response) if is_json else ''}", status)
+
+
+def _read_error(response: requests.Response) -> str:
+    """Return the sentence in a JSON error, or the start of the JSON if its shape is unknown."""
+    try:
+        body = response.json()
+    except MALFORMED:
+        body = None
+    match body:
+        case {"reason": str(text)} | {"errors": {"message": str(text)}}:  # Moodle and Canvas
+            return text[:200]
+    return str(response.text[:200])
 
 
 def roster_pages(context: Context) -> Iterator[claims.RosterPage]:
@@ -258,12 +270,31 @@ def roster_pages(context: Context) -> Iterator[claims.RosterPage]:
 
 def find_lineitem(link: Link) -> str:
     """Return the URL of the grade column that the picker asked for, or "" if the LMS has none."""
+    origin = addresses.https_origin(link.context.lineitems_url)
+    return next(
+        (each for each in _list_lineitems(link) if addresses.https_origin(each) == origin), ""
+    )
+
+
+def is_lineitem_deleted(link: Link) -> bool:
+    """Return whether a link's grade column is gone. The list rules out a proxy that answers 404 to everything."""
+    if link.lineitem_url in _list_lineitems(link):
+        return False
+    service = _Service(link.context.platform, LINEITEM_SCOPE)
+    try:
+        service.call(link.lineitem_url, accept="application/vnd.ims.lis.v2.lineitem+json")
+    except Failure as failure:
+        if failure.reason == "not-found":
+            return True
+        raise
+    return False
+
+
+def _list_lineitems(link: Link) -> Iterator[str]:
     url = addresses.extend(link.context.lineitems_url, resource_id=link.key)
     service = _Service(link.context.platform, LINEITEM_SCOPE)
     pages = service.pages(url, "lis.v2.lineitemcontainer", list[claims.LineItem])
-    found = (item.id for page in pages for item in page if item.resource_id == link.key)
-    origin = addresses.https_origin(url)
-    return next((each for each in found if addresses.https_origin(each) == origin), "")
+    return (item.id for page in pages for item in page if item.resource_id == link.key)
 
 
 def describe_submission(worked_at: float | None, is_new: bool) -> dict[str, Any]:

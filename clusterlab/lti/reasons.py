@@ -67,7 +67,7 @@ REASONS = {
         "The launch doesn’t specify a course. Open ClusterLab from inside a course in the LMS."
     ),
     "no-role": gettext_noop(
-        "You aren’t enrolled in this LMS course as a student, instructor or teaching assistant. Other roles, including site administrator, can’t open ClusterLab. Enroll with one of those three roles and try again."
+        "Your LMS didn’t identify you as a student, instructor or teaching assistant in this course. Enroll with one of those three roles and try again."
     ),
     "account-disabled": gettext_noop(
         "Your ClusterLab account is disabled. Contact the site’s administrator."

@@ -1,17 +1,19 @@
 """Syncs a course's roster from the LMS. It's queued and retried like a score."""
 
 from collections.abc import Callable
+from datetime import timedelta
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from clusterlab import clock
 from clusterlab.courses import dates
+from clusterlab.courses.models import ASSISTANT, INSTRUCTOR
 from clusterlab.courses.roster import revocation
 from clusterlab.lti import claims, limits, people, protocol, staff_roles
 from clusterlab.lti.models import Context
 from clusterlab.lti.reasons import Failure
-from clusterlab.lti.score_sender import backoff_s
+from clusterlab.lti.score_queue import backoff_s
 
 
 def sync_if_stale(context: Context) -> None:
@@ -24,8 +26,14 @@ def sync_if_stale(context: Context) -> None:
 def claim() -> Context | None:
     """Return the next roster that is due, and schedule its next try."""
     now = clock.time()
+    is_old = Q(
+        sync_at=None,
+        sync_error="",
+        synced_at__lt=dates.now() - timedelta(seconds=limits.ROSTER_AGE_S_MAX),
+        course__active_at__gt=dates.now() - timedelta(days=limits.COURSE_IN_USE_DAYS),
+    )
     due = Context.objects.filter(
-        sync_at__lte=now, platform__next_call_at__lte=now, course__deleted_at=None
+        Q(sync_at__lte=now) | is_old, platform__next_call_at__lte=now, course__deleted_at=None
     )
     while context := due.select_related("platform", "course").order_by("sync_at").first():
         until = now + backoff_s(context.sync_tries)
@@ -44,15 +52,17 @@ def sync(context: Context, keep_alive: Callable[[], object]) -> None:
     try:
         active = _fetch(context, keep_alive)
         learners = {sub: each for sub, each in active.items() if each.role == claims.LEARNER}
+        teachers = {sub for sub, each in active.items() if each.role in (INSTRUCTOR, ASSISTANT)}
         for sub in staff_subs:
             with transaction.atomic():
                 Context.objects.select_for_update().filter(pk=context.pk).first()
-                member = staff.filter(user__lti_account__sub=sub).first()
+                member = staff_roles.find(context, sub)
                 role = active[sub].role if sub in active else None
                 if member and staff_roles.apply_roster(member, role) and learners.pop(sub, None):
-                    people.remove_unused_student(context, sub)
+                    teachers.add(sub)
         gone = [pk for sub, pk in known.items() if sub not in learners]
         _drop_students(context, gone, keep_alive)
+        people.remove_staff_from_students(context, teachers)
         _add_students(context, learners, keep_alive)
     except Failure as failure:
         may_retry = failure.is_temporary and context.sync_tries + 1 < limits.ROSTER_TRIES_MAX
@@ -62,7 +72,9 @@ def sync(context: Context, keep_alive: Callable[[], object]) -> None:
             sync_detail=failure.detail,
         )
         raise
-    _unchanged(context).update(sync_at=None, synced_at=dates.now(), sync_error="", sync_detail="")
+    _unchanged(context).update(
+        sync_at=None, sync_tries=0, synced_at=dates.now(), sync_error="", sync_detail=""
+    )
 
 
 def _fetch(context: Context, keep_alive: Callable[[], object]) -> dict[str, claims.RosterEntry]:
@@ -87,14 +99,14 @@ def _drop_students(context: Context, members: list[int], keep_alive: Callable[[]
 def _add_students(
     context: Context, learners: dict[str, claims.RosterEntry], keep_alive: Callable[[], object]
 ) -> None:
-    members = context.members.filter(is_active=True).select_related("student")
-    students = {each.sub: each.student for each in members}
+    listed = context.members.filter(is_active=True, was_listed=True).select_related("student")
+    members = {each.sub: each for each in listed}
     for sub, entry in learners.items():
-        old, school_id = students.get(sub), entry.lis_person_sourcedid or ""
+        old, school_id = members.get(sub), entry.lis_person_sourcedid or ""
         is_current = old and (
-            entry.full_name in ("", old.name)
-            and (entry.email or "") in ("", old.email)
-            and school_id in ("", old.school_id)
+            people.new_name(old, entry) in ("", old.student.name)
+            and (entry.email or "") in ("", old.student.email)
+            and school_id in ("", old.student.school_id)
         )
         if is_current:
             continue

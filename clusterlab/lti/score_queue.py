@@ -12,12 +12,24 @@ from django.dispatch import receiver
 
 from clusterlab import clock
 from clusterlab.courses.models import Adjustment, Assignment, LessonRecord, Submission
+from clusterlab.lti import limits
 from clusterlab.lti.models import Context, Link, Member, Score
 
 
 def enqueue(scores: QuerySet[Score]) -> None:
     """Have scores sent as soon as possible."""
     scores.update(send_at=clock.time(), tries=0, revision=F("revision") + 1)
+
+
+def resend(scores: QuerySet[Score]) -> None:
+    """Have scores sent even if they haven't changed, because the LMS may have lost them."""
+    scores.update(sent={})
+    enqueue(scores)
+
+
+def backoff_s(tries: int) -> int:
+    """Return how long to wait after a failure, given the number of earlier tries."""
+    return min(limits.RETRY_FIRST_S << min(tries, 20), limits.RETRY_S_MAX)
 
 
 def add_link(link: Link) -> None:
@@ -34,7 +46,8 @@ def add_member(member: Member) -> None:
     student = member.student
     work = (student.submissions, student.lesson_records, student.adjustments)
     if any(each.exists() for each in work):
-        enqueue(member.scores.all())
+        # An LMS may delete the grades of a student who leaves.
+        resend(member.scores.all())
 
 
 def _create(scores: list[Score]) -> None:
@@ -42,9 +55,10 @@ def _create(scores: list[Score]) -> None:
 
 
 def deliverable() -> QuerySet[Score]:
-    """Return the scores whose student and assignment are still in the course. The others wait for a restore."""
+    """Return the scores whose student, activity and assignment are still in the course. The others wait."""
     return Score.objects.filter(
         member__is_active=True,
+        link__is_retired=False,
         link__assignment__isnull=False,
         member__student__dropped_at=None,
         link__assignment__deleted_at=None,

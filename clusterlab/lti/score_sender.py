@@ -13,17 +13,13 @@ from django.db.models import QuerySet
 
 from clusterlab import clock
 from clusterlab.courses.grades import scoring
-from clusterlab.lti import limits, protocol, score_queue
+from clusterlab.lti import columns, limits, protocol, score_queue
 from clusterlab.lti.models import Link, Score
 from clusterlab.lti.reasons import Failure
+from clusterlab.lti.score_queue import backoff_s
 
 NO_SCORE = {"activityProgress": "Initialized", "gradingProgress": "NotReady"}
 """Clears the score that the LMS has."""
-
-
-def backoff_s(tries: int) -> int:
-    """Return how long to wait after a failure, given the number of earlier tries."""
-    return min(limits.RETRY_FIRST_S << min(tries, 20), limits.RETRY_S_MAX)
 
 
 def claim() -> Score | None:
@@ -44,9 +40,17 @@ def claim() -> Score | None:
 
 def send(score: Score) -> None:
     """Send a claimed score. A Failure is recorded and raised again."""
+    student, assignment = score.member.student, score.link.assignment
+    grade = scoring.load_grade(student, assignment)
+    message, send_at = _message(score, grade), None
     try:
-        _deliver(score)
+        if message is not None and not score.link.lineitem_url:
+            send_at = _wait_for_column(score)
+        elif message is not None and message != score.sent:
+            _deliver(score, grade, message)
     except Failure as failure:
+        if failure.reason == "not-found" and score.link.lineitem_url:
+            columns.request_lookup(Link.objects.filter(pk=score.link_id))
         may_retry = failure.is_temporary or (
             failure.status == HTTPStatus.UNPROCESSABLE_ENTITY
             and score.tries + 1 < limits.UNPUBLISHED_TRIES_MAX
@@ -54,18 +58,22 @@ def send(score: Score) -> None:
         retry_at = clock.time() + backoff_s(score.tries) if may_retry else None
         _unchanged(score).update(send_at=retry_at, error=failure.reason, detail=failure.detail)
         raise
-    _unchanged(score).update(send_at=None, error="", detail="")
+    _unchanged(score).update(send_at=send_at, error="", detail="")
 
 
-def _deliver(score: Score) -> None:
+def _wait_for_column(score: Score) -> float | None:
+    """Return when to try a score that has no column again, if at all. Finding the column queues it anyway."""
+    if not score.tries or score.error:
+        columns.update(score.link)
+    return None if score.link.lookup_at is None else clock.time() + backoff_s(score.tries)
+
+
+def _deliver(score: Score, grade: scoring.Grade, message: dict[str, Any]) -> None:
     student, assignment = score.member.student, score.link.assignment
-    grade = scoring.load_grade(student, assignment)
-    message = _message(score, grade)
-    if message is None or message == score.sent or not _has_column(score.link):
-        return
     # Moodle refuses a score unless its timestamp is later by whole seconds.
     timestamp = max(int(clock.time()), score.timestamp + 1)
-    if not _unchanged(score).update(timestamp=timestamp, sent={}):
+    # It's clearable from now on, in case the worker dies or another link takes the cell over meanwhile.
+    if not _unchanged(score).update(timestamp=timestamp, sent={}, is_clearable=True):
         return
     worked_at = None if message == NO_SCORE else scoring.last_worked_at(student, assignment, grade)
     is_new = worked_at is not None and not score.is_submitted
@@ -74,11 +82,14 @@ def _deliver(score: Score) -> None:
     try:
         protocol.send_score(score.link, score.member.sub, message | details, timestamp)
     except Failure as failure:
+        this_try.update(is_clearable=score.is_clearable)
         # Canvas already has all the submissions that it allows, perhaps from a try whose response was lost.
         if "allowed attempts" in failure.detail:
             this_try.update(is_submitted=True)
         raise
-    this_try.update(sent=message, is_submitted=score.is_submitted or is_new)
+    this_try.update(
+        sent=message, is_clearable=message != NO_SCORE, is_submitted=score.is_submitted or is_new
+    )
 
 
 def _message(score: Score, grade: scoring.Grade) -> dict[str, Any] | None:
@@ -88,7 +99,7 @@ def _message(score: Score, grade: scoring.Grade) -> dict[str, Any] | None:
         return NO_SCORE if score.sent.get("scoreGiven") == 0 else None
     is_done = grade.state == scoring.DONE
     if grade.state == scoring.EXCUSED or not (is_done or grade.points):
-        return NO_SCORE if score.timestamp else None
+        return NO_SCORE if score.is_clearable else None
     return {
         "scoreGiven": grade.points,
         "scoreMaximum": score.link.assignment.points,
@@ -96,16 +107,6 @@ def _message(score: Score, grade: scoring.Grade) -> dict[str, Any] | None:
         # Moodle drops scores with any other value, so partial scores need it too.
         "gradingProgress": "FullyGraded",
     }
-
-
-def _has_column(link: Link) -> bool:
-    """Look up the grade column if nobody has launched the link yet."""
-    if not (link.lineitem_url or link.resource_link_id) and link.context.lineitems_url:
-        link.lineitem_url = protocol.find_lineitem(link)
-        unknown = Link.objects.filter(pk=link.pk, lineitem_url="")
-        if link.lineitem_url and unknown.update(lineitem_url=link.lineitem_url):
-            score_queue.enqueue(link.scores.filter(send_at=None))
-    return bool(link.lineitem_url)
 
 
 def _unchanged(score: Score) -> QuerySet[Score]:

@@ -2,6 +2,9 @@
 
 Moodle launches a non-editing teacher as an Instructor, but lists them as a Learner. They become an assistant.
 An instructor who was made a student looks similar, except that the roster used to agree with their launches.
+
+A launch never lowers a role, because Moodle's "Switch role to…" launches a teacher as an ordinary Learner.
+Only the roster or a colleague does that.
 """
 
 from clusterlab import clock
@@ -11,19 +14,35 @@ from clusterlab.lti.claims import LEARNER
 from clusterlab.lti.models import Account, Context, InstructorLaunch
 
 
+def find(context: Context, sub: str) -> Staff | None:
+    """Return a person's place on a course's staff, if they have one."""
+    account = {"user__lti_account__platform": context.platform_id, "user__lti_account__sub": sub}
+    staff: Staff | None = Staff.objects.filter(course=context.course_id, **account).first()
+    return staff
+
+
+def question_role(context: Context, sub: str, role: str) -> None:
+    """Ask the roster about a member of the staff whose launch has a lower role."""
+    staff = find(context, sub)
+    if staff and role not in (INSTRUCTOR, staff.role):
+        # If their first roster says Learner too, they're a student and not a non-editing teacher.
+        InstructorLaunch.objects.filter(staff=staff, listed_as="").delete()
+        context.request_sync()
+
+
 def apply_launch(context: Context, account: Account, role: str) -> None:
-    """Give someone the staff role that a launch allows."""
+    """Add someone to the staff, or promote them, as far as a launch allows."""
     who = {"course": context.course, "user": account.user}
-    launches = InstructorLaunch.objects.filter(staff__in=Staff.objects.filter(**who))
     if role != INSTRUCTOR:
-        launches.delete()
-        Staff.objects.update_or_create(**who, defaults={"role": role})
+        Staff.objects.get_or_create(**who, defaults={"role": role})
         return
-    known = launches.first()
-    is_student = context.synced_at and context.members.filter(sub=account.sub, is_active=True)
+    known = InstructorLaunch.objects.filter(staff__in=Staff.objects.filter(**who)).first()
+    is_student = context.members.filter(sub=account.sub, is_active=True, was_listed=True)
     listed_as = known.listed_as if known else LEARNER if is_student else ""
-    role = ASSISTANT if listed_as == LEARNER else INSTRUCTOR
-    staff, _ = Staff.objects.update_or_create(**who, defaults={"role": role})
+    if listed_as == LEARNER:
+        staff, _ = Staff.objects.get_or_create(**who, defaults={"role": ASSISTANT})
+    else:
+        staff, _ = Staff.objects.update_or_create(**who, defaults={"role": INSTRUCTOR})
     if known is None:
         InstructorLaunch.objects.create(staff=staff, listed_as=listed_as)
         context.request_sync()

@@ -20,4 +20,5 @@ urlpatterns = [
     path(f"{STAFF}/lms", course_views.status),
     path(f"{STAFF}/lms/sync", course_views.sync_now),
     path(f"{STAFF}/lms/resend", course_views.send_again),
+    path(f"{STAFF}/lms/resend-all", course_views.send_all_again),
 ]

@@ -34,6 +34,8 @@ def start(request: HttpRequest, arrival: Arrival, is_own_window: bool) -> HttpRe
     """Respond to a verified launch."""
     context, person, link = arrival
     course = context.course
+    if person is None:
+        return frames.render_framed(request, context.platform, "switched_role.html", {})
     place: dict[str, Any] = {"course": course.pk}
     if isinstance(person, Member):
         page = f"/assignments/{link.assignment_id}" if link else ""

@@ -87,12 +87,13 @@ def _end_sign_ins(student: Student, reason: str) -> None:
     ended.filter(pk__in=ended.order_by("-id")[limits.BROWSERS_MAX :]).delete()
 
 
-# Signals cover every way to lose a role: the People page, a launch, a roster sync and a deleted account.
+# Signals cover every way to lose a role: the People page, a roster sync and a deleted account.
 
 
 @receiver(post_delete, sender=Staff)
 def _staff_removed(instance: Staff, **_: Any) -> None:
-    _revoke_staff(instance.course_id, instance.is_instructor)
+    if _has_had_access(instance):
+        _revoke_staff(instance.course_id, instance.is_instructor)
 
 
 @receiver(pre_save, sender=Staff)
@@ -103,8 +104,14 @@ def _staff_changing(instance: Staff, **_: Any) -> None:
 
 @receiver(post_save, sender=Staff)
 def _staff_changed(instance: Staff, **_: Any) -> None:
-    if instance.is_demoted:
+    if instance.is_demoted and _has_had_access(instance):
         _revoke_staff(instance.course_id, was_instructor=True)
+
+
+def _has_had_access(staff: Staff) -> bool:
+    """Viewing an activity in an LMS is enough to join the staff. Until someone signs in, they've seen no secret."""
+    unused = User.objects.filter(lti_account__isnull=False, last_login=None)
+    return not unused.filter(pk=staff.user_id).exists()
 
 
 @receiver(access_revoked)

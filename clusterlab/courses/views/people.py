@@ -33,7 +33,7 @@ from clusterlab.courses.views.trash import warn_of_new_exams
 def people(request: HttpRequest, staff: Staff) -> HttpResponse:
     """List a course's students and staff, and the ways to add more."""
     search = request.GET.get("q", "").replace("\0", "").strip()[:254]
-    roster = staff.course.all_students.defer("lms_columns")
+    roster = staff.course.all_students.select_related("lti_member").defer("lms_columns")
     found = [
         each for each in roster if names.matches(search, each.name, each.school_id, each.email)
     ]

@@ -120,6 +120,7 @@ RIGHTS = {
     f"GET {C}/lms": STAFF,
     f"POST {C}/lms/sync": INSTRUCTORS,
     f"POST {C}/lms/resend": INSTRUCTORS,
+    f"POST {C}/lms/resend-all": INSTRUCTORS,
     "GET POST teach/account": ACCOUNTS,
     "GET POST teach/accounts": ADMINISTRATORS,
     "GET POST teach/status": ADMINISTRATORS,

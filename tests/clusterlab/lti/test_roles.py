@@ -54,17 +54,16 @@ def test_a_launch_does_not_bypass_an_exams_rules(lms):
     assert second.get(first.post(f"{page}/start", {"room_code": "oak"}).url).url == page
 
 
-@pytest.mark.parametrize("sub", ["Instructor 01", "Test Student"])
-def test_a_learner_launch_ends_the_instructors_session(lms, sub):
+def test_a_learner_launch_ends_the_instructors_session(lms):
     browser = lms.sign_in("Instructor 01", INSTRUCTOR)
     course = Course.objects.get()
     assert browser.get(f"{course.url}/lms").status_code == 200
 
-    lms.sign_in(sub, LEARNER, browser=browser)
+    lms.sign_in("Test Student", LEARNER, browser=browser)
 
     assert browser.get(f"{course.url}/lms").status_code == 302
-    assert course.staff.exists() == (sub == "Test Student")
-    assert SignIn.objects.get().student.name == sub
+    assert course.staff.exists()
+    assert SignIn.objects.get().student.name == "Test Student"
 
 
 def test_people_are_told_apart_by_registration_and_sub(lms):
@@ -139,7 +138,7 @@ def test_only_instructors_pick_and_only_from_their_own_course(lms):
 
     assert lms.open_picker("Assistant 01", INSTRUCTOR, ASSISTANT).status_code == 403
     assert Client().post("/lti/pick", {"ticket": ticket, "existing": foreign.pk}).status_code == 400
-    lms.launch("Instructor 01", LEARNER)
+    Staff.objects.filter(course=own.course).delete()
     assert Client().post("/lti/pick", {"ticket": ticket, "existing": own.pk}).status_code == 403
     assert not Link.objects.exists()
 
@@ -237,6 +236,7 @@ def test_removing_a_student_or_a_course_removes_the_lti_rows(lms):
 
 @pytest.mark.parametrize("new_role", [ASSISTANT, LEARNER])
 def test_a_former_instructor_cannot_return_through_an_invitation(lms, new_role):
+    lms.roster = [{"user_id": "Instructor 01", "roles": [new_role]}]
     browser = lms.sign_in("Instructor 01", INSTRUCTOR)
     course = Course.objects.get()
     browser.post(f"{course.url}/staff/invite", {"role": "instructor"})
@@ -244,8 +244,10 @@ def test_a_former_instructor_cannot_return_through_an_invitation(lms, new_role):
     assert course.invitations.count() == 1
 
     lms.launch("Instructor 01", new_role)
+    jobs.work()
 
     assert course.invitations.count() == 0
+    assert course.staff.count() == (new_role == ASSISTANT)
 
 
 def sync_as(lms, role):

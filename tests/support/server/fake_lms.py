@@ -78,6 +78,8 @@ class Lms:
             return 200, {"access_token": "token", "expires_in": 3600}, {}
         if url.path == "/columns":
             return 200, self.columns, {}
+        if not body and url.path.startswith("/columns/"):
+            return 200, {"id": self.url + url.path}, {}
         if url.path == "/roster":
             page = int(url.query or 0)
             more = {"Link": f'<{self.url}/roster?{page + 1}>; rel="next"'}
@@ -91,6 +93,10 @@ class Lms:
 
     def points(self):
         return [each.get("scoreGiven") for each in self.scores]
+
+    def cells(self):
+        """Return each student's latest score."""
+        return {each["userId"]: each.get("scoreGiven") for each in self.scores}
 
     def launch(
         self, sub, *roles, key="", course="c1", activity="a1", browser=None, platform=None, **claims

@@ -25,7 +25,7 @@ from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.models import Link
 from tests.support.server.classroom import Hall, a_browser
 from tests.support.server.courses import assign, enroll, new_course, staff_client
-from tests.support.server.fake_lms import LEARNER, small_lms  # noqa: F401
+from tests.support.server.fake_lms import small_lms  # noqa: F401
 from tests.support.server.running import PATIENCE_S
 from tests.support.server.sockets import Socket
 
@@ -173,10 +173,10 @@ LOSSES = {
         (),
         lambda s: s.sync(student="Learner", instructor="TeachingAssistant"),
     ),
-    "instructor launches as a student": (
+    "instructor made a student by the LMS": (
         "instructor",
         (),
-        lambda s: s.link_lms().launch("instructor", LEARNER),
+        lambda s: s.sync(student="Learner", instructor="Learner"),
     ),
     "assistant removed": ("assistant", (), lambda s: s.post(f"staff/{s.assistant.pk}/remove")),
     "new link": ("student", (), lambda s: s.post(f"people/{s.student.pk}/reissue")),
