@@ -20,6 +20,7 @@ from clusterlab.runtime.mirror.secret_masking import (
     mask_manifest,
 )
 from simulation.kernel.meter import Meter
+from simulation.replay.generators import LITERALS, find_fields
 from simulation.replay.secret_log import Entry, SecretLog, decode
 
 QUOTED = r""""(?:\\.|[^"\\])*+"|'(?:''|[^'])*+'"""
@@ -28,8 +29,7 @@ PAIR = re.compile(rf"""(?<![\w.-])([\w.-]++)["']?[ \t]*+[:=][ \t]*+({QUOTED}|[^\
 FLOW_DATA = re.compile(rf"""\b(?:data|stringData)["']?\s*:\s*\{{((?:{QUOTED}|[^}}])*+)""")
 BOUNDARY = re.compile(r"^---|^- (?=apiVersion)|^ {8}\{$|^[A-Z]+$", re.MULTILINE)
 """Ends a document, an item of a List, or a here-document."""
-GENERATOR = re.compile(r"^secretGenerator:.*(?:\n(?!\w).*)*", re.MULTILINE)
-LITERAL = re.compile(r"""(?<![\w.-])([\w.-]++)=([^\n"',\]]+)""")
+JSON_PATCH = re.compile(r"""\bpath["']?[ \t]*:[ \t"']*/(?:data|stringData)/""")
 CREDENTIAL = re.compile(r"pass|pw|token|secret|key|auth$", re.IGNORECASE)
 URL_PASSWORD = re.compile(r"://[^\s:/@]*:([^\s/@]+)@")
 ASSIGNMENT = re.compile(r"(?:(\w+)=)?(.*)", re.DOTALL)
@@ -44,10 +44,12 @@ def find_entries(log: SecretLog, meter: Meter, lines: Iterable[str] = ()) -> set
     written: set[Entry] = set()
     for text in sorted(log.texts):
         _add_script(log, text)
-        written.update(LITERAL.findall("\n".join(GENERATOR.findall(text))))
+        written.update(_read_literals(text))
         for document in BOUNDARY.split(text):
             if "stringData" in document or "secret" in map(str.lower, KIND.findall(document)):
                 written.update(_read_manifest(document))
+                pairs = PAIR.findall(document) if JSON_PATCH.search(document) else []
+                written.update(each for each in pairs if each[0] == "value")
     for patch in log.patches:
         written.update(_read_manifest(patch))
         if re.search("/(data|stringData)", patch):
@@ -84,6 +86,16 @@ def _add_script(log: SecretLog, text: str) -> None:
             with suppress(ValueError):
                 words = shlex.split(command)
                 log.add_command([re.sub(r"(?<![^=])\$.*", "", each) for each in words], {})
+
+
+def _read_literals(text: str) -> Iterator[Entry]:
+    """Yield the literals of Kustomize's Secret generators."""
+    for field, _, items in find_fields(text):
+        for item in items if field == LITERALS else ():
+            for literal in _read_scalar(item):
+                if "=" in literal:
+                    key, value = literal.split("=", 1)
+                    yield key, value
 
 
 def _read_manifest(text: str) -> Iterator[Entry]:

@@ -8,6 +8,7 @@ from posixpath import basename, normpath
 
 from simulation.kube.objects.config import Secret
 from simulation.kube.world import World
+from simulation.replay.generators import FILES, LITERALS, find_fields
 
 Entry = tuple[str, str]
 """A key, if it's known, and a value."""
@@ -24,7 +25,10 @@ class SecretLog:
         self.texts: set[str] = set()
         """Files, input and lines that may define a Secret."""
         self.characters = 0
-        """The size of the texts."""
+        """The size of the texts, and of the files that generators read."""
+        self._sources: dict[str, set[str]] = {}
+        """The file names that Kustomize's Secret generators have listed, and in which fields."""
+        self._read_sources: set[tuple[str, str]] = set()
 
     def follow(self, world: World) -> None:
         """Start reading a lab."""
@@ -41,6 +45,7 @@ class SecretLog:
         if files != self._files:
             self.add_texts(text for _, text in files.items() - self._files.items())
             self._files = dict(files)
+            self._add_sources(files)
 
     def add_texts(self, texts: Iterable[str]) -> None:
         """Keep the texts that mention a Secret."""
@@ -48,14 +53,16 @@ class SecretLog:
             if text not in self.texts and MENTION.search(text):
                 self.texts.add(text)
                 self.characters += len(text)
+                self._note_sources(text)
 
     def add_command(self, words: Sequence[str], given: Mapping[str, str]) -> None:
         """Collect a command's input. `given` has the files that came with it, and its stdin as "-"."""
         self.catch_up()
         self.add_texts(given.values())
+        files = {**self._files, **given}
+        self._add_sources(files)
         if not any(map(RESOURCE.fullmatch, words)):
             return
-        files = {**self._files, **given}
         for word, following in pairwise([*words, ""]):
             flag, equals, value = word.partition("=")
             self._add_flag(flag, value if equals else following, files)
@@ -68,12 +75,26 @@ class SecretLog:
         elif flag.startswith("--from-f") or flag == "--key":
             self.entries.update(("", text) for text in _read_files(value, files))
         elif flag.startswith("--from-e"):
-            lines = "\n".join(_read_files(value, files)).splitlines()
-            self.entries.update(_split(each) for each in lines if "=" in each)
+            self.entries.update(_read_env("\n".join(_read_files(value, files))))
         elif flag == "--patch-file":
             self.patches.update(_read_files(value, files))
         elif flag in ("-p", "--patch"):
             self.patches.add(value)
+
+    def _note_sources(self, text: str) -> None:
+        for field, _, items in find_fields(text):
+            for item in items if field != LITERALS else ():
+                path = re.split(" #|\n", item)[0].rpartition("=")[2].strip("'\" \r")
+                self._sources.setdefault(basename(path), set()).add(field)
+
+    def _add_sources(self, files: Mapping[str, str]) -> None:
+        """Collect the files that generators name. Only the last name counts, in case the path is wrong."""
+        for path, text in files.items() if self._sources else ():
+            for field in self._sources.get(basename(path), ()):
+                if (field, text) not in self._read_sources:
+                    self._read_sources.add((field, text))
+                    self.characters += len(text)
+                    self.entries.update([("", text)] if field == FILES else _read_env(text))
 
     def _add_objects(self, objects: Iterable[object]) -> None:
         for each in objects:
@@ -93,6 +114,10 @@ def decode(encoded: str) -> str:
 def _split(assignment: str) -> Entry:
     key, equals, value = assignment.partition("=")
     return (key.strip(), value) if equals else ("", key)
+
+
+def _read_env(text: str) -> Iterator[Entry]:
+    return (_split(each) for each in text.splitlines() if "=" in each)
 
 
 def _read_files(sources: str, files: Mapping[str, str]) -> Iterator[str]:

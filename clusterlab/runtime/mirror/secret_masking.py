@@ -8,6 +8,7 @@ import re
 
 from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.session import SECRET_VALUES
+from simulation.replay.generators import LITERALS, find_fields
 
 MASK = "••••••"
 API_KEY = re.compile(r"(?<![\w-])([0-9a-f]{10}\.)[A-Za-z0-9_-]{8,}")
@@ -36,11 +37,33 @@ PUBLIC_FIELDS = (
     *("uid", "resourceVersion", "creationTimestamp", *PUBLIC_MAPS),
 )
 """The fields of a Secret that hold no secrets."""
+LITERAL_START = re.compile(r"""[ \t#]*+-(?:\s*$| ++["']?[\w.-]*+(?:=|\s*$))""")
+LITERAL_VALUE = re.compile(r"""(?<==).+?(?=["']?\r?$)""", re.MULTILINE)
 
 
 def mask_manifest(text: str) -> str:
     """Mask the values in each YAML or JSON document that is a Secret, or may turn out to be one."""
-    return "".join(map(_mask_document, SEPARATOR.split(mask_api_keys(text))))
+    return _mask_literals("".join(map(_mask_document, SEPARATOR.split(mask_api_keys(text)))))
+
+
+def _mask_literals(text: str) -> str:
+    """Mask the literals of Kustomize's Secret generators."""
+    parts: list[str] = []
+    at = 0
+    for field, span, _ in find_fields(text):
+        if field == LITERALS:
+            first, *rest = text[span].split("\n")
+            lines = [LITERAL_VALUE.sub(MASK, first), *map(_mask_literal, rest)]
+            parts += text[at : span.start], "\n".join(lines)
+            at = span.stop
+    return "".join(parts) + text[at:]
+
+
+def _mask_literal(line: str) -> str:
+    """Mask a line that starts a literal after its key, and one that continues a literal entirely."""
+    if LITERAL_START.match(line):
+        return LITERAL_VALUE.sub(MASK, line)
+    return line[: len(line) - len(line.lstrip())] + _mask_value(line.lstrip())
 
 
 def _mask_document(text: str) -> str:
@@ -115,6 +138,8 @@ def mask_command(text: str) -> str:
     if "\n" not in text and (field := FIELD.match(text)) and field[3] and "#" not in field[1]:
         # The history recalls a here-document one line at a time.
         return field[1] + field[2] + _mask_value(field[4])
+    if "\n" not in text and LITERAL_START.match(text) and text.lstrip().startswith("-"):
+        return _mask_literal(text)
     parts: list[str] = []
     command: list[str] = []
     lines = iter(text.split("\n"))
@@ -143,7 +168,7 @@ def mask_command(text: str) -> str:
 
 
 def _mask_arguments(command: re.Match[str]) -> str:
-    text = command[0]
+    text = WORDS.sub(lambda word: _mask_literals(word[0]), command[0])
     is_secret = bool(SECRET.search(text))
     if CREATE_CONFIG_MAP.fullmatch(text) or (not is_secret and CONFIG_MAP.search(text)):
         return text

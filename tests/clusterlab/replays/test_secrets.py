@@ -84,6 +84,52 @@ def test_a_value_is_masked_however_it_was_meant_to_reach_a_secret(prefix):
     assert [name for name, each in forms.items() if any(form in replay for form in each)] == []
 
 
+GENERATOR = "secretGenerator:\n- name: s\n  "
+GENERATED = {
+    "envs": ("kustomization.yaml", GENERATOR + "envs: [NAME]", "echo P=VALUE > NAME", "cat NAME", "kubectl kustomize ."),
+    "env": ("kustomization.yml", GENERATOR + "env: NAME # old", "echo P=VALUE > NAME"),
+    "files": ("Kustomization", GENERATOR + "files:\n  - a\n  - 'key=NAME'", "echo VALUE > NAME"),
+    "nested": ("a/b/kustomization.yaml", GENERATOR + "envs:\n    - c/NAME", "mkdir a/b/c; echo P=VALUE > a/b/c/NAME"),
+    "replaced": ("NAME.yaml", GENERATOR + "envs: [a, NAME]", "echo P=VALUE > NAME; cat NAME; echo P=next-one > NAME"),
+    "flow": ("NAME.yaml", "{secretGenerator: [{name: s, env: NAME}]}", "echo P=VALUE > NAME"),
+    "json": ("NAME.yaml", '{\n "secretGenerator": [\n  {"files": [\n   "NAME"\n  ]}]}', "echo VALUE > NAME"),
+    "quoted literal": ("NAME.yaml", GENERATOR + 'literals:\n  - p="VALUE"', "tail -n 1 NAME.yaml"),
+    "literal with a comma": ("NAME.yaml", GENERATOR + "literals:\n  - p=a,VALUE # note", "tail -n 1 NAME.yaml"),
+    "flow literal": ("NAME.yaml", ' secretGenerator: [{literals: [a=b,\n"p=VALUE"]}]', "tail -n 1 NAME.yaml"),
+    "long literal": ("NAME.yaml", GENERATOR + "literals:\n  - |\n    p=first\n    VALUE", "tail -n 1 NAME.yaml"),
+    "patch": ("NAME.yaml", "- op: add\n  path: /stringData/p\n  value: VALUE", "cat NAME.yaml"),
+}  # fmt: skip
+"""A kustomization's name and text, and the lines that follow."""
+
+
+def test_a_value_is_masked_however_an_unapplied_kustomization_names_it():
+    demo = Demo(lifecycle.open_lab("empty"))
+    values = {name: f"Kust-{number}-value" for number, name in enumerate(GENERATED)}
+    for number, (name, texts) in enumerate(GENERATED.items()):
+        path, text, *lines = (
+            each.replace("VALUE", values[name]).replace("NAME", f"in{number}") for each in texts
+        )
+        demo.do("save-file", name=path, text=text)
+        demo.run(*lines)
+
+    replay = str(demo.record()["chapters"])
+
+    assert [name for name, value in values.items() if value in replay] == []
+
+
+@pytest.mark.parametrize("kind", ["secret", "configMap"])
+def test_an_env_file_is_only_masked_and_turns_copies_off_if_a_secret_generator_names_it(demo, kind):
+    demo.run("echo DB_PASSWORD=Kust-env-303 > .env")
+    text = f"secretGenerator:\n- name: empty\n{kind}Generator:\n- name: db\n  envs: [.env]\n"
+    demo.do("save-file", name="kustomization.yaml", text=text)
+    demo.read("cat .env")
+
+    shown = output(demo.record()["chapters"][-1])
+
+    assert shown == ("DB_PASSWORD=••••••" if kind == "secret" else "DB_PASSWORD=Kust-env-303")
+    assert StoredReplay.objects.get().allows_copies == (kind != "secret")
+
+
 def test_a_secret_that_was_never_created_turns_copies_off(demo):
     demo.run("echo -n Fail-ed-555 > pw.txt")
     demo.do("kubectl", argv=f"{CREATE} -n nope --from-file=pw.txt".split())

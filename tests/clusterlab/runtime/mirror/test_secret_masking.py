@@ -10,6 +10,7 @@ HEAD = "apiVersion: v1\nkind: Secret\nmetadata:\n  name: db\n"
 SECRET = f"{HEAD}stringData:\n  password: {VALUE}\n"
 CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: menu\ndata:\n  soup: tomato\n"
 APPLIED = "  annotations:\n    kubectl.kubernetes.io/last-applied-configuration:"
+GENERATOR = f"secretGenerator:\n- name: db\n  literals:\n  - password={VALUE}\n"
 
 MANIFESTS = [
     SECRET,
@@ -33,6 +34,11 @@ MANIFESTS = [
     f"{CONFIG_MAP}---\n{SECRET}--- # more\ndata:\n  a: {VALUE}\n",
     f"kind: List\nitems:\n- kind: Pod\n- kind: Secret\n  data:\n    a: {VALUE}\n",
     SECRET.replace("\n", "\r\n"),
+    f"{GENERATOR}  - 'a={VALUE}, {VALUE}'\n  # - old={VALUE}\n- literals:\n    - b={VALUE}\n",
+    f"{GENERATOR}  - |\n    conf={VALUE}\n    name: {VALUE}\n    {VALUE}=\n- a={VALUE}\n",
+    f"secretGenerator: [{{name: db, literals: [a={VALUE}, 'b=]{VALUE}',\n  c={VALUE}]}}]",
+    f'{{"secretGenerator": [{{"env": ".env", "literals": ["a={VALUE}"]}}]}}',
+    GENERATOR.replace("\n", "\r\n"),
 ]
 CREATE = "kubectl create secret generic db"
 COMMANDS = [
@@ -59,6 +65,10 @@ COMMANDS = [
     f"cat <<'END' | kubectl apply -f -\n{CONFIG_MAP}---\n{SECRET}END\n{CREATE} --from-literal=a={VALUE}",
     f"{CREATE} --from-env-file=/dev/stdin <<EOF\nPASSWORD={VALUE}\nEOF",
     f"  password: {VALUE}",
+    f"  - password={VALUE}",
+    f"cat > kustomization.yaml <<EOF\n{GENERATOR}EOF",
+    f"echo '{GENERATOR}' > kustomization.yaml",
+    f"printf {GENERATOR!r} > kustomization.yaml",
     f"cat > setup.sh <<EOF\n{CREATE} --from-literal=a={VALUE}\nEOF",
 ]
 
@@ -89,6 +99,12 @@ def test_everything_but_the_values_stays_readable() -> None:
         f"kubectl apply -f - <<EOF\n{text}EOF",
     ):
         assert mask_command(line) == line.replace(VALUE, MASK)
+
+
+def test_only_the_literals_of_a_secret_generator_are_masked() -> None:
+    others = "configMapGenerator:\n- name: menu\n  literals:\n  - soup=tomato\n"
+    text = f"{others}{GENERATOR}  files:\n  - key=tls.key\n- name: next\n{others}"
+    assert mask_manifest(text) == text.replace(VALUE, MASK)
 
 
 @pytest.mark.parametrize(
