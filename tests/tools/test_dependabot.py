@@ -1,0 +1,30 @@
+"""Dependabot watches every file that pins a dependency."""
+
+import yaml
+
+from tests.support.server.running import ROOT
+
+PINS = {
+    "pip": ("requirements*.txt", "tests/*/requirements.txt"),
+    "npm": ("package-lock.json", "tools/*/package-lock.json"),
+    "docker": ("Dockerfile", "deploy/*/kustomization.yaml"),
+    "docker-compose": ("compose.yaml",),
+    "github-actions": (".github",),
+}
+
+
+def test_dependabot_watches_exactly_the_folders_with_pins() -> None:
+    updates = yaml.safe_load((ROOT / ".github" / "dependabot.yml").read_text())["updates"]
+
+    watched = {
+        (each["package-ecosystem"], ROOT / folder.lstrip("/"))
+        for each in updates
+        for folder in each["directories"]
+    }
+
+    assert watched == {
+        (ecosystem, path.parent)
+        for ecosystem, patterns in PINS.items()
+        for pattern in patterns
+        for path in ROOT.glob(pattern)
+    }
