@@ -34,8 +34,13 @@ x-app: &app
     LOG_LEVEL: ${LOG_LEVEL:-WARNING}
     CLUSTERLAB_LESSONS: /srv/lessons
     CLUSTERLAB_IMAGES: /srv/images
-  # Mounts the host paths in CLUSTERLAB_LESSONS and CLUSTERLAB_IMAGES, or empty volumes if they aren't set.
-  volumes: ["${CLUSTERLAB_LESSONS:-lessons}:/srv/lessons:ro", "${CLUSTERLAB_IMAGES:-images}:/srv/images:ro"]
+    # Empty unless it's set, so that the public certificate authorities are trusted by default.
+    REQUESTS_CA_BUNDLE: ${REQUESTS_CA_BUNDLE:+/srv/ca-bundle}
+  # Mounts the host paths in these settings, or empty volumes if they aren't set.
+  volumes:
+    - ${CLUSTERLAB_LESSONS:-lessons}:/srv/lessons:ro
+    - ${CLUSTERLAB_IMAGES:-images}:/srv/images:ro
+    - ${REQUESTS_CA_BUNDLE:-ca-bundle}:/srv/ca-bundle:ro
   depends_on:
     redis: {condition: service_started}
     migrate: {condition: service_completed_successfully}
@@ -98,6 +103,7 @@ services:
     restart: unless-stopped
 
 volumes:
+  ca-bundle:
   database:
   images:
   lessons:

@@ -179,7 +179,7 @@ OF_SITES: dict[str, tuple[str, str, Any]] = {
     "LOG_LEVEL": ("INFO", "LOGGING", None),
 }
 """What a school may write into .env, and what the server makes of it."""
-OF_THE_PARTS = {"DATABASE_URL", "PGPASSWORD", "REDIS_URL", "SECRET_KEY", "HOST", "CLUSTERLAB_LESSONS", "CLUSTERLAB_IMAGES"}  # fmt: skip
+OF_THE_PARTS = {"DATABASE_URL", "PGPASSWORD", "REDIS_URL", "SECRET_KEY", "HOST", "CLUSTERLAB_LESSONS", "CLUSTERLAB_IMAGES", "REQUESTS_CA_BUNDLE"}  # fmt: skip
 
 
 def test_what_a_school_sets_for_its_containers_arrives_in_the_server(
@@ -203,6 +203,16 @@ def test_what_a_school_sets_for_its_containers_arrives_in_the_server(
     base = found["DATABASES"]["default"]
     assert (base["HOST"], base["USER"], base["NAME"]) == ("postgres", "clusterlab", "clusterlab")
     assert chosen.environment["PGPASSWORD"] == "with/slash"
+
+
+def test_a_private_certificate_authority_reaches_every_container() -> None:
+    plain = Composed(SECRET_KEY="s", DB_PASSWORD="p")
+    private = Composed(**plain.given, REQUESTS_CA_BUNDLE="/etc/school.pem")
+    mount = f"/etc/school.pem:{private.environment['REQUESTS_CA_BUNDLE']}:ro"
+
+    for name in private.commands:
+        assert mount in map(private.filled, private.services[name]["volumes"]), name
+    assert plain.environment["REQUESTS_CA_BUNDLE"] == ""
 
 
 def test_every_setting_of_a_site_is_documented_and_passed_on_to_its_containers() -> None:

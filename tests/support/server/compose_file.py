@@ -8,7 +8,7 @@ import yaml
 
 from tests.support.server.running import ROOT
 
-VARIABLE = re.compile(r"\$\{(\w+)(?::([-?])([^}]*))?\}")
+VARIABLE = re.compile(r"\$\{(\w+)(?::([-?+])([^}]*))?\}")
 
 
 class Composed:
@@ -31,6 +31,8 @@ class Composed:
 
         def value(found: re.Match[str]) -> str:
             name, kind, otherwise = found.groups()
+            if kind == "+":
+                return otherwise if self.given.get(name) else ""
             assert self.given.get(name) or kind == "-", f"{name} must be set"
             return self.given.get(name) or otherwise
 
