@@ -17,7 +17,8 @@ if _is_server:
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
 django.setup(set_prefix=False)
 
-from django.db import connections  # noqa: E402  (Django must be set up first.)
+from django.conf import settings  # noqa: E402  (Django must be set up first.)
+from django.db import connections  # noqa: E402
 from django.urls import path, re_path  # noqa: E402
 
 from clusterlab.classroom.screens.consumer import ClassConsumer  # noqa: E402
@@ -30,8 +31,10 @@ from clusterlab.labs.consumer import LabConsumer  # noqa: E402
 from clusterlab.labs.http_handler import PooledHandler  # noqa: E402
 from clusterlab.labs.limits import WRITING_WAITS_S  # noqa: E402
 from clusterlab.labs.static_files import StaticFilesMiddleware  # noqa: E402
+from clusterlab.permissions import make_private  # noqa: E402
 from clusterlab.practice.timing import announce_web_server, beat_in_web_server  # noqa: E402
 from clusterlab.runtime.host.pulse import Pulse  # noqa: E402
+from clusterlab.runtime.site.last_start import record_start  # noqa: E402
 from clusterlab.runtime.site.open_files import raise_open_file_limit  # noqa: E402
 from clusterlab.warm_up import warm_up  # noqa: E402
 
@@ -66,6 +69,9 @@ site = ProtocolTypeRouter(
 application = KubernetesApi(site)
 registry.preload()
 if _is_server:
+    record_start(settings.STATE_DIR)
+    # On a first start, the database is created after the settings are read.
+    make_private(settings.STATE_DIR)
     raise_open_file_limit()
     warm_up()
     collect_less_often()

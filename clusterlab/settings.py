@@ -14,6 +14,7 @@ from urllib.parse import parse_qsl, quote, urlencode, urlsplit, urlunsplit
 import dj_database_url
 
 from clusterlab import addresses
+from clusterlab.permissions import make_private
 
 _CODE = Path(__file__).resolve().parent
 _PACKED = _CODE / "packed"
@@ -52,10 +53,10 @@ def _temporary_state_dir() -> Path:
 
 
 def _writable_state_dir() -> Path:
-    """Create the state folder. If it would only hold caches, a temporary one can stand in for it."""
+    """Create the state folder. If that fails and it would only hold caches, use a temporary one."""
     folder = _state_dir()
     try:
-        folder.mkdir(parents=True, exist_ok=True)
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         if not os.access(folder, os.W_OK):
             raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
     except OSError as problem:
@@ -65,6 +66,7 @@ def _writable_state_dir() -> Path:
             f"Can't write to the state folder {folder} ({problem.strerror}). "
             "Choose another folder: CLUSTERLAB_STATE=/path/to/folder"
         ) from None
+    make_private(folder)
     return folder
 
 

@@ -184,6 +184,8 @@ def test_a_site_is_backed_up_while_it_runs_updated_and_taken_back(checkout: Chec
     checkout.shell(CREATE_COURSE + CREATE_TASK)
     instructor = signed_in_instructor(checkout)
 
+    with pytest.raises(AssertionError, match="SECRET_KEY has another value"):
+        checkout.type([f"SECRET_KEY=other {line}" for line in commands("make run", "Back up")])
     checkout.type(commands("make run", "Back up"))
     checkout.shell(
         'Student.objects.get(name="Student 01").delete(); AuthoredTask.objects.get().delete()'

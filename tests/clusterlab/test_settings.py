@@ -11,6 +11,7 @@ import pytest
 from django.http.request import validate_host
 
 from clusterlab import addresses, settings
+from clusterlab.permissions import make_private
 from tests.support.server.fake_clock import FakeClock
 from tests.support.server.running import ROOT
 
@@ -146,6 +147,50 @@ def test_only_caches_move_out_of_an_unwritable_state_folder(
     for missing in ("DATABASE_URL", "SECRET_KEY"):
         with pytest.raises(SystemExit, match="Choose another folder"):
             read_settings(**environ | {missing: ""})
+
+
+def test_a_new_state_folder_is_private(tmp_path: Path) -> None:
+    folder = read_settings(CLUSTERLAB_STATE=str(tmp_path / "new"))["STATE_DIR"]
+
+    assert folder.stat().st_mode & 0o777 == 0o700
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        pytest.param((0o755, 0o644), (0o700, 0o600), id="readable"),
+        pytest.param((0o2775, 0o664), (0o2770, 0o660), id="shared with a group"),
+        pytest.param((0o1777, 0o644), (0o1777, 0o600), id="open to every user"),
+    ],
+)
+def test_an_existing_state_folder_is_closed_to_users_who_cant_write_to_it(
+    tmp_path: Path, before: tuple[int, int], after: tuple[int, int]
+) -> None:
+    files = [tmp_path / name for name in ("clusterlab.sqlite3", "clusterlab.sqlite3-wal")]
+    tmp_path.chmod(before[0])
+    for file in files:
+        file.touch()
+        file.chmod(before[1])
+
+    read_settings(CLUSTERLAB_STATE=str(tmp_path))
+
+    assert [each.stat().st_mode & 0o7777 for each in (tmp_path, *files)] == [*after, after[1]]
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can become another user")
+def test_a_state_folder_of_another_user_still_works(short_tmp_path: Path) -> None:
+    short_tmp_path.chmod(0o2775)
+    (short_tmp_path / "clusterlab.sqlite3").touch(0o644)
+    os.chown(short_tmp_path / "clusterlab.sqlite3", 4321, -1)
+
+    os.seteuid(4321)
+    try:
+        make_private(short_tmp_path)
+    finally:
+        os.seteuid(0)
+
+    assert short_tmp_path.stat().st_mode & 0o777 == 0o775
+    assert (short_tmp_path / "clusterlab.sqlite3").stat().st_mode & 0o777 == 0o600
 
 
 def test_a_folder_may_have_any_name(tmp_path: Path) -> None:

@@ -1,5 +1,6 @@
 """Writes a backup: a gzipped tar file with the default database, the secret key and the release."""
 
+import errno
 import os
 import sqlite3
 import tarfile
@@ -10,12 +11,14 @@ from tempfile import TemporaryDirectory
 from django.conf import settings
 from django.core.management.base import CommandError
 
+from clusterlab.runtime.site.last_start import fingerprint_key, read_last_start
 from clusterlab.runtime.site.release import RELEASE, current_release, read_release
 
 DATABASE = "clusterlab.sqlite3"
 SECRET = "secret"
 OWNER_ONLY = 0o600
 BUSY_TIMEOUT_S = 60
+USE_PG_DUMP = "For Postgres, use pg_dump and pg_restore as described in docs/updating.md."
 
 
 def require_default_database() -> None:
@@ -23,12 +26,13 @@ def require_default_database() -> None:
     if os.environ.get("DATABASE_URL"):
         raise CommandError(
             "This command only works with the default SQLite database, but DATABASE_URL is set. "
-            "For Postgres, use pg_dump and pg_restore as described in docs/updating.md."
+            + USE_PG_DUMP
         )
 
 
 def back_up(state: Path, target: Path) -> None:
     """Back up a state folder, even while its site runs. The target only appears once it's complete."""
+    _require_settings_of_site(state)
     if not (state / DATABASE).exists():
         raise CommandError(
             f"There's no database in {state}. Set CLUSTERLAB_STATE to the site's state folder."
@@ -46,7 +50,30 @@ def back_up(state: Path, target: Path) -> None:
         (folder / RELEASE).write_text(f"{read_release(state) or current_release()}\n", "utf-8")
         archive = _pack(folder)
         target.touch(OWNER_ONLY, exist_ok=False)
-        archive.replace(target)
+        try:
+            archive.replace(target)
+            sync_folder(target.parent)
+        except OSError:
+            target.unlink()
+            raise
+
+
+def _require_settings_of_site(state: Path) -> None:
+    """Refuse a backup that would hold another database or key than the site last ran with."""
+    start = read_last_start(state)
+    if start is None:
+        return
+    if not start.has_default_database:
+        raise CommandError(
+            f"The site in {state} last ran with DATABASE_URL, which isn't set here, so its data "
+            f"isn't in that folder. No backup was made. {USE_PG_DUMP}"
+        )
+    if start.key_fingerprint != fingerprint_key():
+        problem = "has another value" if os.environ.get("SECRET_KEY") else "isn't set"
+        raise CommandError(
+            f"The site in {state} last ran with a different secret key: SECRET_KEY {problem} "
+            "here. No backup was made. Give this command the same SECRET_KEY setting as the site."
+        )
 
 
 def check_database(path: Path) -> None:
@@ -63,6 +90,20 @@ def seal(path: Path) -> None:
     path.chmod(OWNER_ONLY)
     with path.open("rb") as file:
         os.fsync(file.fileno())
+
+
+def sync_folder(folder: Path) -> None:
+    """Wait until a folder's renames are on the disk."""
+    try:
+        descriptor = os.open(folder, os.O_RDONLY)
+        try:
+            os.fsync(descriptor)
+        finally:
+            os.close(descriptor)
+    except OSError as problem:
+        # A write-only folder can't be synced, and neither can one on some network file systems.
+        if problem.errno not in (errno.EACCES, errno.EINVAL, errno.ENOTSUP):
+            raise
 
 
 def describe_error(problem: Exception) -> str:

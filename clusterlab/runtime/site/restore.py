@@ -18,7 +18,8 @@ from django.core.management.base import CommandError
 from django.db.migrations.loader import MigrationLoader
 
 from clusterlab.runtime import keys
-from clusterlab.runtime.site.backup import DATABASE, SECRET, check_database, seal
+from clusterlab.runtime.site.backup import DATABASE, SECRET, check_database, seal, sync_folder
+from clusterlab.runtime.site.last_start import LAST_START
 from clusterlab.runtime.site.release import RELEASE, UNKNOWN, read_release
 from clusterlab.runtime.site.state_folder import FolderInUse, lock_folder
 from simulation.lab.genesis import ENGINE, STATE
@@ -150,15 +151,19 @@ def _swap(folder: Path, state: Path) -> Path:
     for path in new:
         seal(path)
         _match_owner(path, state)
-    old = [state / name for name in (*BACKUP_FILES, f"{DATABASE}-shm", STALE_REDIS)]
+    old = [state / name for name in (*BACKUP_FILES, f"{DATABASE}-shm", STALE_REDIS, LAST_START)]
     kept = Path(mkdtemp(prefix=time.strftime("replaced-%Y%m%d-%H%M%S-"), dir=state))
     with ExitStack() as undo:
+        undo.callback(sync_folder, state)
         undo.callback(kept.rmdir)
         _match_owner(kept, state)
         for paths, destination in ((old, kept), (new, state)):
             for path in filter(Path.exists, paths):
                 moved = path.rename(destination / path.name)
                 undo.callback(moved.rename, path)
+                # Each rename has to reach the disk before the next one, or a power failure could reorder them.
+                sync_folder(kept)
+                sync_folder(state)
         undo.pop_all()
     return kept
 

@@ -9,6 +9,7 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from clusterlab.runtime.site.backup import DATABASE, describe_error, require_default_database
+from clusterlab.runtime.site.last_start import read_last_start
 from clusterlab.runtime.site.release import current_release
 from clusterlab.runtime.site.restore import Restored, restore
 
@@ -37,6 +38,10 @@ class Command(BaseCommand):
     def _advise(self, restored: Restored) -> None:
         if (restored.kept / DATABASE).exists():
             self.stdout.write(f"To undo this, restore the folder {restored.kept}")
+        if (start := read_last_start(restored.kept)) and not start.has_default_database:
+            self.stdout.write(
+                "The site last ran with DATABASE_URL. Unset it, or the site will ignore this data."
+            )
         if restored.secret is None:
             self.stdout.write("The backup has no secret key, so the site keeps its current one.")
         elif os.environ.get("SECRET_KEY", "") not in ("", restored.secret):

@@ -7,6 +7,7 @@ import os
 import resource
 import shutil
 import sqlite3
+import stat
 import tarfile
 from collections.abc import Callable
 from contextlib import closing
@@ -15,9 +16,11 @@ from typing import Any
 
 import pytest
 from django.core.management import CommandError, call_command
+from django.test import override_settings
 
 from clusterlab.runtime import keys
 from clusterlab.runtime.site.backup import DATABASE
+from clusterlab.runtime.site.last_start import record_start
 from clusterlab.runtime.site.release import current_release
 from clusterlab.runtime.site.restore import clear_stale_redis
 from clusterlab.runtime.site.state_folder import lock_folder
@@ -46,6 +49,14 @@ def connect(folder: Path) -> "closing[sqlite3.Connection]":
 def query(folder: Path, sql: str = "SELECT id FROM runtime_lab") -> list[str]:
     with connect(folder) as database:
         return [row[0] for row in database.execute(sql)]
+
+
+def start_site(state: Path, settings: Any, key: str, database: str = "") -> None:
+    """Leave the record of a web server with these settings."""
+    with pytest.MonkeyPatch.context() as site:
+        site.setitem(settings.DATABASES["default"], "NAME", database or str(state / DATABASE))
+        with override_settings(SECRET_KEY=key):
+            record_start(state)
 
 
 def assert_refused(source: Path, state: Path, message: str) -> None:
@@ -229,6 +240,62 @@ def test_postgres_is_sent_to_its_own_tools(
 
     with pytest.raises(CommandError, match="pg_dump"):
         command(name, backup)
+
+
+@pytest.mark.parametrize(
+    ("database", "given_key", "message"),
+    [
+        ("labs", "", "last ran with DATABASE_URL, which isn't set"),
+        ("", "", "SECRET_KEY isn't set"),
+        ("", "earlier key", "SECRET_KEY has another value"),
+    ],
+)
+def test_a_backup_without_the_sites_settings_names_the_one_that_differs(
+    state: Path,
+    settings: Any,
+    monkeypatch: pytest.MonkeyPatch,
+    database: str,
+    given_key: str,
+    message: str,
+) -> None:
+    start_site(state, settings, "the service's key", database)
+    monkeypatch.setenv("SECRET_KEY", given_key)
+
+    with pytest.raises(CommandError, match=message):
+        command("backup", state.with_name("backup"))
+    assert list(state.parent.iterdir()) == [state]
+
+    start_site(state, settings, "earlier key")
+    assert "Backed up" in command("backup", state.with_name("backup"))
+
+
+def test_restored_data_is_not_held_to_the_settings_of_the_data_that_it_replaced(
+    state: Path, backup: Path, settings: Any
+) -> None:
+    start_site(state, settings, "later key", "labs")
+
+    assert "last ran with DATABASE_URL" in command("restore", backup)
+    assert "Backed up" in command("backup", backup.with_name("second"))
+
+
+def test_folders_are_synced_once_their_files_are_in_place(
+    state: Path, backup: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    fsync, synced = os.fsync, {}
+
+    def note_names(descriptor: int) -> None:
+        fsync(descriptor)
+        if stat.S_ISDIR((status := os.fstat(descriptor)).st_mode):
+            synced[status.st_ino] = set(os.listdir(descriptor))
+
+    monkeypatch.setattr(os, "fsync", note_names)
+
+    command("backup", backup.with_name("second"))
+    command("restore", backup)
+
+    (kept,) = state.glob("replaced-*")
+    assert "second" in synced[backup.parent.stat().st_ino]
+    assert DATABASE in synced[state.stat().st_ino] & synced[kept.stat().st_ino]
 
 
 def test_a_full_disk_leaves_nothing_behind(state: Path, backup: Path, tmp_path: Path) -> None:
