@@ -6,7 +6,9 @@ from typing import NamedTuple
 from xml.etree import ElementTree
 from zipfile import ZipFile
 
+import pptx
 from PIL import Image
+from pptx.opc.constants import RELATIONSHIP_TYPE
 
 
 class Slide(NamedTuple):
@@ -23,40 +25,40 @@ def download_deck(page):
     return download.value.suggested_filename, download.value.path().read_bytes()
 
 
-def read_deck(content):
-    """Return a deck's slides. Every part has to be well formed and have a type, and every reference has to resolve."""
-    package = ZipFile(io.BytesIO(content))
-    names = {each for each in package.namelist() if not each.endswith("/")}
+def open_deck(content):
+    """Return a deck, after checking it for the defects that are known to make PowerPoint ask for a repair."""
+    package, deck = ZipFile(io.BytesIO(content)), pptx.Presentation(io.BytesIO(content))
+    names = set(package.namelist())
     parts = {e: ElementTree.XML(package.read(e)) for e in names if e.endswith((".xml", ".rels"))}
     types = parts["[Content_Types].xml"]
     listed = {each.get("PartName")[1:] for each in types.findall("{*}Override")}
     assert listed <= names
     assert {e.rpartition(".")[2] for e in names - listed} <= {e.get("Extension") for e in types}
-    targets = {}
-    for name in (each for each in names if each.endswith(".rels")):
-        for link in parts[name]:
+    for name, part in parts.items():
+        for link in part.findall("{*}Relationship"):
             target = posixpath.normpath(posixpath.join(name, "../..", link.get("Target")))
             assert target in names, f"{name} refers to {target}"
-            targets[posixpath.basename(name), posixpath.basename(link.get("Type"))] = target
-
-    def read_slide(name):
-        slide = parts[f"ppt/slides/{name}"]
-        return Slide(
-            "".join(paragraphs(slide, "title")),
-            slide.find(".//{*}pic//{*}cNvPr").get("descr"),
-            paragraphs(parts[targets[f"{name}.rels", "notesSlide"]], "body"),
-            Image.open(io.BytesIO(package.read(targets[f"{name}.rels", "image"]))).convert("RGB"),
-        )
-
-    count = len(parts["ppt/presentation.xml"].find("{*}sldIdLst"))
-    return [read_slide(f"slide{number + 1}.xml") for number in range(count)]
+        for background in part.findall(".//{*}bgPr"):
+            assert background.find("{*}effectLst") is not None, f"{name} lists no effects"
+    masters = deck.slide_master, deck.notes_master
+    assert not list(deck.notes_master.placeholders)
+    assert len({each.part.part_related_by(RELATIONSHIP_TYPE.THEME) for each in masters}) == 2
+    return deck
 
 
-def paragraphs(part, placeholder):
-    """Return the lines in a part's placeholder."""
-    (shape,) = part.findall(f".//{{*}}ph[@type='{placeholder}']/../../..")
-    runs = (each.findall(".//{*}t") for each in shape.findall(".//{*}p"))
-    return ["".join(run.text or "" for run in each) for each in runs]
+def read_deck(content):
+    """Return a deck's slides."""
+    return [read_slide(each) for each in open_deck(content).slides]
+
+
+def read_slide(slide):
+    picture = slide.shapes[-1]
+    return Slide(
+        slide.shapes.title.text,
+        picture.element.find(".//{*}cNvPr").get("descr"),
+        slide.notes_slide.notes_text_frame.text.split("\n"),
+        Image.open(io.BytesIO(picture.image.blob)).convert("RGB"),
+    )
 
 
 def is_drawn(slide):
