@@ -1,12 +1,15 @@
 // Gets text out of the page, as a download or through the clipboard.
 
+/** Safari may only read a download's URL well after the click, such as once the user has confirmed it. */
+const DOWNLOAD_START_MS = 60_000;
+
 /** Download text as a YAML file. */
 export const saveYaml = (name, text) => saveFile(name, new Blob([text], { type: "application/yaml" }));
 
 export function saveFile(name, blob) {
   const href = URL.createObjectURL(blob);
   Object.assign(document.createElement("a"), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href));
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_START_MS);
 }
 
 /**
