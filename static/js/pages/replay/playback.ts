@@ -2,6 +2,7 @@
 
 import { batch } from "@preact/signals";
 import { isElection } from "../../core/beats.ts";
+import { hasServers } from "../../core/lab.ts";
 import { withFacts } from "../../core/older-frames.ts";
 import type { State } from "../../core/rows.ts";
 import { tracked } from "../../core/signals.ts";
@@ -59,8 +60,7 @@ export class Playback {
   }
 
   get narration(): ReturnType<typeof narrate> {
-    const isCluster = !Object.keys(this.store.table("server")).length;
-    return narrate(this.chapter, this.frame, isCluster ? captionOf(this.store) : undefined);
+    return narrate(this.chapter, this.frame, hasServers(this.store) ? undefined : captionOf(this.store));
   }
 
   /** The commands and output that belong beside the picture, and how many lines have been printed so far. */
