@@ -30,15 +30,19 @@ class ChapterRow(NamedTuple):
 
 
 class ChaptersForm(forms.Form):
-    """Drops a replay's chapters and rewords their captions. The original is kept, so a chapter can come back."""
+    """Drops a replay's chapters and slides, and rewords its captions. The original is kept, so they can come back."""
+
+    skipped_slides = forms.RegexField(
+        r"\A[0-9. ]*\Z", required=False, max_length=limits.REPLAY_SKIPPED_CHARACTERS_MAX
+    )
 
     def __init__(self, replay: StoredReplay, data: QueryDict) -> None:
         super().__init__(data if "edits_chapters" in data else None)
         self._original = bytes(replay.original or replay.content)
-        self._recording = packer.unpack(self._original)
         self._edits = msgspec.convert(replay.edits or {}, Edits, str_keys=True)
+        self.initial["skipped_slides"] = self._edits.skipped_slides
         self.rows: list[ChapterRow] = []
-        for number, chapter in enumerate(self._recording.chapters):
+        for number, command in enumerate(packer.list_commands(self._original)):
             keep, caption = f"keep-{number}", f"caption-{number}"
             is_kept = number not in self._edits.dropped
             self.fields[keep] = forms.BooleanField(required=False, initial=is_kept)
@@ -47,11 +51,14 @@ class ChaptersForm(forms.Form):
                 max_length=limits.REPLAY_CAPTION_CHARACTERS_MAX,
                 initial=localize(self._edits.captions.get(number, {}), get_language()),
             )
-            command = "; ".join(line.partition("\n")[0] for _, line in chapter.commands)
             self.rows.append(ChapterRow(command, self[keep], self[caption]))
 
     def clean(self) -> None:
-        """A replay needs something to show."""
+        """A replay needs something to show. The field for slides is hidden, so its error is the form's."""
+        if self.has_error("skipped_slides"):
+            self.add_error(
+                None, gettext("The choice of slides is invalid. Reload the page, and choose again.")
+            )
         if not any(each.is_kept.data for each in self.rows):
             raise forms.ValidationError(gettext("Keep at least one chapter."))
 
@@ -59,7 +66,8 @@ class ChaptersForm(forms.Form):
         """Return the fields of the stored replay that change."""
         if not self.is_bound:
             return {}
-        edits = Edits()
+        source = self.cleaned_data if "skipped_slides" in self.data else self.initial
+        edits = Edits(skipped_slides=source["skipped_slides"])
         for number, row in enumerate(self.rows):
             if not row.is_kept.data:
                 edits.dropped.add(number)
@@ -67,8 +75,9 @@ class ChaptersForm(forms.Form):
                 edits.captions[number] = {get_language(): text}
         if edits == self._edits:
             return {}
+        edited = apply_edits(packer.unpack(self._original), edits)
         return {
             "original": self._original,
             "edits": msgspec.to_builtins(edits, str_keys=True),
-            "content": msgspec.msgpack.encode(packer.compress(apply_edits(self._recording, edits))),
+            "content": msgspec.msgpack.encode(packer.compress(edited)),
         }

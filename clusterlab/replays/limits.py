@@ -12,6 +12,9 @@ REPLAY_TITLE_CHARACTERS_MAX = 100
 REPLAY_CAPTION_CHARACTERS_MAX = 200
 """The length of a caption, which has to fit in a slide's title."""
 
+REPLAY_SKIPPED_CHARACTERS_MAX = 50_000
+"""The IDs of the slides that an owner leaves out. That's several for each chapter of the longest replay."""
+
 REPLAY_COMMANDS_MAX = 20_000
 """Journal entries of one lab in a replay, including autosaves and real clients' requests."""
 

@@ -36,6 +36,8 @@ class Content(msgspec.Struct):
     """The Replay, as gzipped JSON."""
     characters: dict[str, str]
     """The characters that it shows in each language, which decide the font subsets."""
+    commands: list[str] = []
+    """Each chapter's commands on one line, so that listing them needs no frames. Some stored replays lack this."""
 
 
 class Player(msgspec.Struct):
@@ -83,7 +85,17 @@ def compress(replay: Replay) -> Content:
         texts = [localize(each.caption, language) for each in chapters]
         texts += ["".join(step.sentences[language]) for each in chapters for step in each.steps]
         characters[language] = "".join(sorted(shared.union(*texts)))
-    return Content(gzip.compress(msgspec.json.encode(replay), compresslevel=6, mtime=0), characters)
+    data = gzip.compress(msgspec.json.encode(replay), compresslevel=6, mtime=0)
+    return Content(data, characters, _join_commands(replay))
+
+
+def list_commands(stored: bytes) -> list[str]:
+    """Return a line for each chapter in a stored Content."""
+    return msgspec.msgpack.decode(stored, type=Content).commands or _join_commands(unpack(stored))
+
+
+def _join_commands(replay: Replay) -> list[str]:
+    return ["; ".join(line.partition("\n")[0] for _, line in e.commands) for e in replay.chapters]
 
 
 def unpack(stored: bytes) -> Replay:

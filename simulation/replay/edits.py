@@ -1,4 +1,4 @@
-"""An owner's changes to a recorded replay: dropped chapters and new captions. Chapters keep their numbers."""
+"""An owner's changes to a recorded replay: dropped chapters, new captions and skipped slides."""
 
 import msgspec
 from msgspec.structs import replace
@@ -8,10 +8,12 @@ from simulation.replay.format import Chapter, Localized, Replay
 
 
 class Edits(msgspec.Struct):
-    """Changes by chapter number."""
+    """Changes by chapter number. Chapters keep their numbers."""
 
     dropped: set[int] = set()
     captions: dict[int, Localized] = {}
+    skipped_slides: str = ""
+    """The IDs of the slides that a deck leaves out, separated by spaces. The replay still stops at them."""
 
 
 def apply_edits(replay: Replay, edits: Edits) -> Replay:

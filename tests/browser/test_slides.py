@@ -49,6 +49,38 @@ def test_an_owner_edits_a_replay_and_downloads_it_as_a_korean_deck(visit):
     assert share.errors == []
 
 
+def test_an_owner_leaves_out_single_slides_and_only_changes_are_saved(visit):
+    owner = visit().open_lab()
+    owner.enter_command("kubectl get pods -A")
+    owner.wait_for_output("coredns")
+    owner.power_off("cp-3")
+    owner.advance(10)
+    owner.page.locator("#share summary").click()
+    with owner.page.expect_popup() as opened:
+        owner.page.locator("#share").get_by_role("button", name="Replay").click()
+    page, saves = opened.value, []
+    page.on("request", lambda request: request.method == "POST" and saves.append(request))
+    page.get_by_text("Choose slides").click()
+    rows = page.locator("#slide-choice label")
+    expect(rows).to_have_count(7)
+    titles = rows.all_inner_texts()
+    for row in rows.all():
+        row.uncheck()
+    page.locator("#slides").click()
+    expect(page.locator("#slides-status")).to_contain_text("Choose at least one slide.")
+    rows.nth(1).check()
+    rows.nth(3).check()
+
+    listing, step = read_deck(download_deck(page)[1])
+    download_deck(page)
+    page.reload()
+    again = read_deck(download_deck(page)[1])
+
+    assert [listing.title, step.title] == [each.title for each in again] == titles[1:4:2]
+    assert listing.title == "kubectl get pods -A" and len(saves) == 2
+    assert "coredns" in listing.alt_text and not is_drawn(listing), "Long output fills its slide"
+
+
 def test_a_download_that_failed_can_be_tried_again_and_its_first_slide_has_traffic(visit):
     pictures = []
     for animated in (False, True):

@@ -3,43 +3,47 @@
 import { saveFile } from "../export.js";
 import { language, t } from "../words.js";
 import { buildDeck } from "./deck.ts";
-import { PICTURE, type Slide, SLIDE_FRAME, type SlideSource, type SlideWindow } from "./slide.ts";
-
-const RECORDING = 202;
-const POLL_MS = 1_000;
+import { withPlayer } from "./hidden-player.ts";
+import { isChosen, listSlides } from "./slide-choice.tsx";
+import type { Slide, SlideSource } from "./slide.ts";
 
 const button = document.querySelector<HTMLButtonElement>("#slides")!;
 const status = document.querySelector("#slides-status span")!;
 const progress = document.querySelector("progress")!;
+const choice = document.querySelector<HTMLDetailsElement>("#slide-choice")!;
 const form = document.querySelector<HTMLFormElement>("#settings");
+const { player = "", link } = button.dataset;
 
-/** Save what the owner has typed, because the slides mustn't include a chapter that they just unchecked. */
+/** Save what the owner has changed, because the slides mustn't include a chapter that they just unchecked. */
 async function save(settings: HTMLFormElement): Promise<boolean> {
+  const inputs = [...settings.elements].filter((each) => each instanceof HTMLInputElement);
+  const isEdited = ({ type, checked, defaultChecked, value, defaultValue }: HTMLInputElement) =>
+    type === "checkbox" ? checked !== defaultChecked : value !== defaultValue;
+  if (!inputs.some(isEdited) && !("refused" in settings.dataset)) return true;
   const submitter = settings.querySelector<HTMLButtonElement>("[name=save]")!;
-  const { ok } = await fetch(location.href, { method: "POST", body: new FormData(settings, submitter) });
-  if (ok) document.querySelector<HTMLIFrameElement>("iframe.preview")!.contentWindow!.location.reload();
-  // The server's page says what's wrong.
-  else settings.requestSubmit(submitter);
-  return ok;
+  const body = new FormData(settings, submitter);
+  if (!(await fetch(location.href, { method: "POST", body })).ok) {
+    // The server's page says what's wrong.
+    settings.requestSubmit(submitter);
+    return false;
+  }
+  for (const input of inputs) {
+    if (input.type === "checkbox") input.defaultChecked = body.has(input.name);
+    else input.defaultValue = body.get(input.name) as string;
+  }
+  document.querySelector<HTMLIFrameElement>("iframe.preview")!.contentWindow!.location.reload();
+  return true;
 }
 
-async function openPlayer(frame: HTMLIFrameElement): Promise<SlideSource> {
-  const src = `${button.dataset.player}?lang=${language}&theme=${document.documentElement.dataset.theme}`;
-  while ((await fetch(src, { method: "HEAD" })).status === RECORDING)
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-  await new Promise((onload) => {
-    Object.assign(frame, PICTURE, { src, name: SLIDE_FRAME, className: "slide-frame", inert: true, onload });
-    document.body.append(frame);
-  });
-  const { slideSource } = frame.contentWindow as SlideWindow;
-  if (!slideSource) throw new Error("The replay didn't load");
-  return slideSource;
-}
-
-async function download(frame: HTMLIFrameElement): Promise<void> {
-  const [source, slides, { link }] = [await openPlayer(frame), [] as Slide[], button.dataset];
-  const total = source.slides.length;
-  for (const draw of source.slides) {
+async function download(source: SlideSource): Promise<void> {
+  if (choice.open) listSlides(source);
+  const [chosen, slides] = [source.slides.filter(isChosen), [] as Slide[]];
+  const total = chosen.length;
+  if (!total) {
+    status.textContent = t("Choose at least one slide.");
+    return;
+  }
+  for (const { draw } of chosen) {
     status.textContent = t("Drawing slide {number} of {total}. Keep this tab in front.", {
       number: slides.length + 1,
       total,
@@ -53,20 +57,24 @@ async function download(frame: HTMLIFrameElement): Promise<void> {
   status.textContent = t("Downloaded {name}", { name });
 }
 
+function fail(error: unknown): void {
+  status.textContent = t("The slides couldn’t be made. Check your connection, and try again.");
+  console.warn(error);
+}
+
+choice.addEventListener("toggle", () => choice.open && withPlayer(player, listSlides).catch(fail));
+
 button.disabled = false;
 button.addEventListener("click", async () => {
   if (!progress.hidden || form?.reportValidity() === false) return;
-  const frame = document.createElement("iframe");
   progress.removeAttribute("value");
   progress.hidden = false;
   status.textContent = t("Preparing the slides…");
   try {
-    if (!form || (await save(form))) await download(frame);
+    if (!form || (await save(form))) await withPlayer(player, download);
   } catch (error) {
-    status.textContent = t("The slides couldn’t be made. Check your connection, and try again.");
-    console.warn(error);
+    fail(error);
   } finally {
-    frame.remove();
     progress.hidden = true;
   }
 });

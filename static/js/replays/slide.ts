@@ -16,8 +16,8 @@ export interface SlideSource {
   title: string;
   /** As CSS hex colors. */
   colors: { background: string; title: string; subtitle: string };
-  /** Each one draws a slide. They have to run one at a time. */
-  slides: (() => Promise<Slide>)[];
+  /** An ID is CHAPTER.FRAME, which no edit changes. Only one of these functions can run at a time. */
+  slides: { id: string; title: () => string; draw: () => Promise<Slide> }[];
 }
 
 /** A player in a frame with this name draws slides instead of playing. */

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from clusterlab.replays import packer
 from clusterlab.replays.models import StoredReplay
 from tests.support.server.replay_pages import commands, endings, unpack
 
@@ -71,6 +72,28 @@ def test_edits_outlast_a_request_without_them_and_saving_does_not_publish(demo, 
     assert "echo one" not in client.get(f"{demo.url}/share").text
 
 
+def test_skipped_slides_are_kept_until_a_request_names_others(demo, client):
+    original = demo.record()
+
+    edit(demo, [0], skipped_slides="0.1 0.7")
+    edit(demo, [0], **{"caption-0": ""})
+    owners = demo.manage(title="Published")
+
+    for page in (owners, client.get(f"{demo.url}/share")):
+        assert 'name="skipped_slides" value="0.1 0.7"' in page.text
+    assert download(demo) == original
+    assert 'name="skipped_slides" value=""' in edit(demo, [0], skipped_slides="").text
+
+
+def test_the_owners_page_lists_the_chapters_without_unpacking_them(demo, monkeypatch):
+    demo.read("echo one")
+    demo.record()
+    edit(demo, [0])
+    monkeypatch.delattr(packer, "unpack")
+
+    assert "<code>echo one</code>" in demo.client.get(f"{demo.url}/share").text
+
+
 def test_a_refused_edit_changes_nothing_and_keeps_what_was_typed(demo):
     demo.read("echo one")
     original = demo.record()
@@ -78,6 +101,7 @@ def test_a_refused_edit_changes_nothing_and_keeps_what_was_typed(demo):
     for kept, fields, message in (
         ([], {}, "Keep at least one chapter."),
         ([0], {"caption-1": "x" * 201}, "at most 200 characters"),
+        ([0], {"skipped_slides": "<all>"}, "The choice of slides is invalid."),
         ([0], {"title": " "}, "Enter a title"),
     ):
         page = edit(demo, kept, **fields, **{"caption-0": "Typed"})

@@ -25,10 +25,20 @@ export function slidesOf(playback: Playback, root: Element): SlideSource {
     render(<Still playback={playback} hasDiagram={hasDiagram(playback)} />, root);
     return { picture: await capture(root), ...describe(playback) };
   }
+  function titleOf(index: number, frame: number): string {
+    playback.seek(index, frame);
+    return headingsOf(playback)[0];
+  }
   return {
     title: document.title,
     colors: { background: ink("stage"), title: ink("text"), subtitle: ink("muted") },
-    slides: playback.chapters.flatMap((chapter, index) => stopsOf(chapter).map((frame) => () => draw(index, frame))),
+    slides: playback.chapters.flatMap((chapter, index) =>
+      stopsOf(chapter).map((frame) => ({
+        id: `${playback.replay.chapters.indexOf(chapter)}.${frame}`,
+        title: () => titleOf(index, frame),
+        draw: () => draw(index, frame),
+      })),
+    ),
   };
 }
 
