@@ -30,7 +30,9 @@ from simulation.replay.secret_log import SecretLog
 from simulation.scenarios.runner import Snapshot
 from simulation.scenarios.story_format import format_reason
 
-TYPO = re.compile(r"command not found|unknown (command|flag|shorthand)|have a resource type")
+TYPO = re.compile(
+    r"command not found|bash: \S*/\S*: No such file|unknown (command|flag|shorthand)|have a resource type"
+)
 """A line with one of these errors is left out. Other errors may be the point of a demo."""
 SCALE = re.compile(r"kubectl scale ([\w./= -]+) --replicas=\d+")
 SCALING, CLICK_GAP = "scale ", 15 * SECOND

@@ -34,6 +34,8 @@ class ActionLog:
     """Splits a recording into stretches."""
 
     def __init__(self) -> None:
+        self.merged: set[int] = set()
+        """The chapters that only show the last of several commands, such as clicks on an app's +."""
         self._stretches: list[Stretch] = []
         self._current: Stretch | None = None
 

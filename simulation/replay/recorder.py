@@ -144,6 +144,7 @@ class ReplayRecorder:
         line = chapter.commands[0][1]
         self._sessions = {id: each for id, each in self._sessions.items() if each[0] != line}
         chapter.commands, chapter.output = [], []
+        self.actions.merged.add(len(self.chapters) - 1)
 
     def print(self, chapter: Chapter, text: str) -> None:
         """Add to a chapter's output. Lines are never cut, because half of a Secret's value wouldn't be masked."""

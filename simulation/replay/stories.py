@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 
 from simulation.kernel.meter import Meter, TooMuchWork
+from simulation.kernel.reasons import Reason
 from simulation.projection.deltas import Tables
 from simulation.replay import frames, limits
 from simulation.replay.actions import ActionLog
@@ -26,12 +27,24 @@ def add_stories(chapters: list[Chapter], actions: ActionLog, translators: Transl
             if steps and steps[0].cue.phase == "now":
                 # That's only the outcome, which the chapter's last stop shows anyway.
                 continue
+            if steps and numbers.start in actions.merged:
+                before = frames.fold(starts[numbers.start], chapters[numbers.start].frames[:1])
+                steps[0] = _count_from(before, steps[0])
             for number in numbers:
                 chapter = chapters[number]
                 own = [each for each in steps if each.scene.at <= chapter.frames[-1][0]]
                 _add_steps(chapter, starts[number], own, translators)
                 chapter.starts_story = bool(own) and number == numbers.start
                 steps = steps[len(own) :]
+
+
+def _count_from(tables: Tables, step: Step) -> Step:
+    """Return a step about scaling that counts from an earlier moment. Why? only tells of the last click."""
+    headline, app = step.sentences[0], tables.get("workload", {}).get(step.scene.app_key)
+    if app is None or headline.params.get("new") in (None, app["wanted"]):
+        return step
+    headline = Reason(headline.key, {**headline.params, "old": app["wanted"]})
+    return step._replace(line=step.line._replace(sentences=[headline, *step.sentences[1:]]))
 
 
 def _list_starts(chapters: list[Chapter]) -> Iterator[Tables]:

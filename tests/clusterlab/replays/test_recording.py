@@ -20,7 +20,12 @@ pytestmark = pytest.mark.django_db(transaction=True)
 def test_a_replay_has_the_owners_commands_with_their_output(demo):
     demo.do("scale", 30, kind="Deployment", key="default/pay", replicas=2)
     demo.read("kubectl get deploy pay")
-    for typo in ("kubectl get nodse", "kubectl gte nodes", "kubeclt get nodes"):
+    for typo in (
+        "kubectl get nodse",
+        "kubectl gte nodes",
+        "kubeclt get nodes",
+        "/kubectl get nodes",
+    ):
         demo.read(typo)
     demo.read("echo from a viewer", role="viewer")
     demo.read("kubectl get ns", is_lookup=True)
@@ -48,6 +53,7 @@ def test_repeated_clicks_on_one_apps_plus_are_one_chapter(demo):
     assert [each[-1] for each in commands(replay)] == ["4", "5", "7"]
     assert len(replay["chapters"]) == 4
     assert output(replay["chapters"][1]) == "deployment.apps/pay scaled"
+    assert "from 1 to 4" in headlines(replay)[1][0] and "from 4 to 5" in headlines(replay)[2][0]
 
 
 def test_output_that_waited_for_a_quorum_appears_when_it_arrived(demo):
