@@ -159,6 +159,7 @@ class World(Cluster):
         self.runner: CommandRunner[Self] | None = None
         """Runs containers' commands. The lab sets it once the initial objects exist."""
         self.observers: list[Callable[[Change], None]] = []
+        self.traffic_observers: list[Callable[[], None]] = []
         self.handlers: dict[str, Callable[[Self, Event], None]] = {
             **server.HANDLERS,
             **FAULT_HANDLERS,
@@ -416,6 +417,8 @@ class World(Cluster):
         impact.update_impact(self)
         if self.outages:
             outages.update_log(self, self.outages)
+        for observer in self.traffic_observers:
+            observer()
 
     def on_usage_increased(self, node: str, owner: str = "") -> None:
         eviction.on_usage_increased(self, node, owner)

@@ -14,6 +14,7 @@ from simulation.kube.limits import OBSTACLE_PODS_MAX
 from simulation.kube.network import obstacles
 from simulation.kube.network.dns.resolver import DNS_SERVICE
 from simulation.kube.network.endpoints import ingress_pods, is_serving
+from simulation.kube.network.flows import MilliRate
 from simulation.kube.network.obstacles import Obstacle
 from simulation.kube.network.state import Route
 from simulation.kube.network.traffic.call_graph import APP_ERROR, APP_HANGS, DNS_TIMEOUT, OVERLOADED
@@ -67,7 +68,7 @@ class HarmTables:
             self._inputs = inputs
             self._tables = {
                 "obstacle": rows,
-                "harm": _harm_rows(world, Diagnosis(world, lost), blocked),
+                "harm": _harm_rows(world, lost),
             }
         return self._tables
 
@@ -86,36 +87,39 @@ def _obstacle_row(world: World, route: str, obstacle: Obstacle) -> Row:
     return {**to_builtins(obstacle), "route": route, "pods": list(obstacle.pods), "apps": apps}
 
 
-def _harm_rows(
-    world: World, diagnosis: "Diagnosis", blocked: dict[str, tuple[Obstacle, ...]]
-) -> Rows:
+def list_causes(world: World, lost: Rows) -> Iterator[tuple[str, MilliRate, Cause]]:
+    """Yield the route, the rate and the cause of the failing requests. `lost` says which nodes have `recovered`."""
+    diagnosis = Diagnosis(world, lost)
+    for name, route in sorted(world.traffic.state.routes.items()):
+        for obstacle in _obstacles_of(route):
+            if obstacle.cause != obstacles.RETRIED:
+                yield name, obstacle.rate, diagnosis.explain(obstacle)
+
+
+def _harm_rows(world: World, lost: Rows) -> Rows:
     rows: Rows = {}
-    for route, found in sorted(blocked.items()):
-        for obstacle in found:
-            if obstacle.cause == obstacles.RETRIED:
-                continue
-            cause = diagnosis.explain(obstacle)
-            # Lost workers are one subject, however many apps they ran.
-            key = cause.key if cause.key == "node" else f"{cause.key} {cause.service}".strip()
-            row = rows.setdefault(
-                key,
-                {
-                    "cause": cause.key,
-                    "service": cause.service,
-                    "failed": {},
-                    "nodes": [],
-                    "pods": [],
-                    "apps": [],
-                    "only": True,
-                    "overloaded": True,
-                },
-            )
-            row["failed"][route] = row["failed"].get(route, 0) + obstacle.rate
-            row["nodes"] = sorted({*row["nodes"], *cause.nodes})
-            row["pods"] = sorted({*row["pods"], *map(key_of, cause.pods)})[:HARM_PODS_MAX]
-            row["apps"] = sorted({*row["apps"], *(owner_of(world, pod) for pod in cause.pods)})
-            row["overloaded"] &= cause.is_overload
-            row["only"] &= cause.is_only_pod and cause.service == row["service"]
+    for route, rate, cause in list_causes(world, lost):
+        # Lost workers are one subject, however many apps they ran.
+        key = cause.key if cause.key == "node" else f"{cause.key} {cause.service}".strip()
+        row = rows.setdefault(
+            key,
+            {
+                "cause": cause.key,
+                "service": cause.service,
+                "failed": {},
+                "nodes": [],
+                "pods": [],
+                "apps": [],
+                "only": True,
+                "overloaded": True,
+            },
+        )
+        row["failed"][route] = row["failed"].get(route, 0) + rate
+        row["nodes"] = sorted({*row["nodes"], *cause.nodes})
+        row["pods"] = sorted({*row["pods"], *map(key_of, cause.pods)})[:HARM_PODS_MAX]
+        row["apps"] = sorted({*row["apps"], *(owner_of(world, pod) for pod in cause.pods)})
+        row["overloaded"] &= cause.is_overload
+        row["only"] &= cause.is_only_pod and cause.service == row["service"]
     return rows
 
 

@@ -23,7 +23,7 @@ def add_stories(chapters: list[Chapter], actions: ActionLog, translators: Transl
     with suppress(TooMuchWork):
         for numbers, story in actions.tell_stories(Meter(limits.REPLAY_STORY_WORK_MAX)):
             # A chapter shows its own command, and a shortened quote of it couldn't be masked.
-            steps = [each for each in story if each.cue.phase != "command"]
+            steps = [each for each in story if each.cue.phase not in ("command", "fix", "attempt")]
             if steps and steps[0].cue.phase == "now":
                 # That's only the outcome, which the chapter's last stop shows anyway.
                 continue

@@ -1,68 +1,91 @@
 """The story of a command or a change in traffic: what each controller made of it, and where that stopped."""
 
-from collections.abc import Iterator
-from textwrap import shorten
+from collections.abc import Iterator, Sequence
+from functools import partial
 
+from simulation.chaos.apps import pods_of
+from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
 from simulation.kube.faults.outages import PROXY_LAG
+from simulation.kube.kubelet.history import fatal_probe
 from simulation.kube.network.traffic.failures import LOADS
+from simulation.kube.objects.pod import Pod
 from simulation.kube.store.ledger import Entry
-from simulation.why.harm import describe_harm, ending, hurt_parts
+from simulation.why.harm import describe_harm, hurt_parts, list_errors
 from simulation.why.limits import QUOTED_COMMAND_MAX
 from simulation.why.steps import Cue, Line, Scene, Teller, say
 from simulation.why.subject import AUTOSCALES
-from simulation.why.survey import Survey, short_name
+from simulation.why.survey import short_name
+from simulation.why.thread import Thread
 
-ACTIONS = ("asked", "client-requested", *LOADS)
 BRIEF_WAIT = 30 * SECOND
 """The default time that a pod gets to stop."""
 BLOCKERS = ("pod-unschedulable", "image-pull-failed", "container-crashes")
+EXITS = {"OOMKilled": "out-of-memory", "Completed": "container-exited"}
+KILLS = ("why-probe-killed", "why-out-of-memory")
+POD_FAULTS = ("container-killed", "memory-leaks")
 
 
-def list_cues(survey: Survey) -> Iterator[Cue]:
-    """Yield the action, the first effect of each stage, and the ending."""
-    is_load = survey.action.reason.key in LOADS
-    yield Cue("traffic" if is_load else "command", survey.action.at, survey.action, _tell_action)
+def list_cues(thread: Thread, threads: Sequence[Thread]) -> Iterator[Cue]:
+    """Yield the action of one of a story's threads, and the first effect of each stage."""
+    action = thread.action
+    phase = "traffic" if action.reason.key in LOADS else "command"
+    yield Cue(phase, action.at, action, partial(_tell_action, threads))
     placed = {
-        each.subject: each.at for each in survey.effects if each.reason.key == "pod-scheduled"
+        each.subject: each.at for each in thread.effects if each.reason.key == "pod-scheduled"
     }
 
     def matters(entry: Entry) -> bool:
         # In a full cluster's rollout, a new pod may only wait until an old one has stopped.
         is_brief = 0 <= placed.get(entry.subject, -1) - entry.at < BRIEF_WAIT
         is_passing = entry.reason.key == "pod-unschedulable" and is_brief
-        return survey.is_about_app(entry) and not is_passing
+        return thread.is_about_app(entry) and not is_passing
 
-    blocker = survey.first(*BLOCKERS, where=matters)
+    blocker = thread.first(*BLOCKERS, where=matters)
 
     def applies(entry: Entry) -> bool:
         key = entry.reason.key
         if key == "endpoints-lost" and entry.reason.params["ready"]:
             return False
         # The ending says that the app is back, and a blocker matters more than the pods that got past it.
-        is_ending = survey.end - entry.at < PROXY_LAG
+        is_ending = thread.survey.end - entry.at < PROXY_LAG
         if key == "endpoints-listed" and (is_ending or (blocker and blocker.id < entry.id)):
             return False
         return matters(entry)
 
-    found = [(survey.first(*keys, where=applies), phase, tell) for keys, phase, tell in STAGES]
+    found = [(thread.first(*keys, where=applies), phase, tell) for keys, phase, tell in STAGES]
     cues = [Cue(phase, entry.at, entry, tell) for entry, phase, tell in found if entry]
     yield from sorted(cues, key=lambda cue: cue.entry.id)
-    yield ending(survey)
+    # The ledger only records a restart once it's delayed, which the first one isn't.
+    exits = (at for at, app in thread.survey.exits if app == thread.app and at >= action.at)
+    if thread.tolls and (at := next(exits, None)):
+        yield Cue("killed", at, action, _tell_kill, at)
+    yield from list_errors(thread)
 
 
-def _tell_action(scene: Scene) -> Line:
-    reason, light = (
-        scene.entry.reason,
-        [*scene.app_parts, f"service/{short_name(scene.survey.service)}"],
-    )
+def describe_action(scene: Scene, key: str) -> Reason:
+    """Say what was done. `key` is the sentence for a command."""
+    reason = scene.entry.reason
+    if reason.key in POD_FAULTS:
+        return say(reason.key, app=scene.app)
     if reason.key in LOADS:
-        sentences = [say("traffic", **reason.params), describe_harm(scene)]
-        return Line(sentences, ["users", *light], scene.kubectl("top pods"))
-    if reason.key == "asked":
-        command = str(reason.params["command"]).replace("`", "'")
-        reason = say("command", command=shorten(command, QUOTED_COMMAND_MAX, placeholder=" …"))
-    return Line([reason], light, scene.kubectl("get events"))
+        return say("ramp" if reason.key == "load-changes" else "traffic", **reason.params)
+    if reason.key != "asked":
+        return reason
+    command = " ".join(str(reason.params["command"]).replace("`", "'").split())
+    is_long = len(command) > QUOTED_COMMAND_MAX
+    return say(key, command=f"{command[: QUOTED_COMMAND_MAX - 1]}…" if is_long else command)
+
+
+def _tell_action(threads: Sequence[Thread], scene: Scene) -> Line:
+    service = short_name(scene.thread.service)
+    light = [*scene.app_parts, f"service/{service}"]
+    action = describe_action(scene, "command" if scene.thread is threads[0] else "then")
+    if scene.entry.reason.key in LOADS:
+        return Line([action, describe_harm(scene)], ["users", *light], scene.kubectl("top pods"))
+    # Among several failures, this may be the only step that a command gets.
+    detail = say("also-hurt", service=service) if service and threads[1:] else None
+    return Line([action, detail], light, scene.kubectl("get events"))
 
 
 def _tell_controller(scene: Scene) -> Line:
@@ -74,6 +97,8 @@ def _tell_controller(scene: Scene) -> Line:
         sentences = [say("autoscaled", app=app, old=params["old"], new=params["new"]), usage]
     elif key == "deployment-scaled":
         sentences = [say("scaled", app=app, old=params["from"], new=params["to"])]
+    elif key == "pod-evicted":
+        command, sentences = "get pods -o wide", [say("tainted", node=params["node"])]
     elif key == "evicted-by-drain":
         command = "get pods -o wide"
         sentences = [say("drained", app=app, node=params["node"]), say("drain-first")]
@@ -85,26 +110,56 @@ def _tell_controller(scene: Scene) -> Line:
 def _tell_endpoints(scene: Scene) -> Line:
     service, ready = (scene.entry.reason.params[each] for each in ("service", "ready"))
     command = scene.kubectl(f"get endpointslices -l kubernetes.io/service-name={service}")
-    sentences = [say("listed" if ready else "no-endpoints", service=service), say("endpoints")]
+    callers = ", ".join(scene.thread.dependents)
+    detail = say("dependency", service=service, services=callers) if callers and not ready else None
+    headline = say("listed" if ready else "no-endpoints", service=service)
+    sentences = [headline, detail, say("endpoints")]
     return Line(sentences, [f"service/{service}", f"pod/{scene.app}", *hurt_parts(scene)], command)
 
 
-def _tell_pod(scene: Scene) -> Line:
+def tell_pod(scene: Scene) -> Line:
+    """Say what happened to a new pod."""
     reason, pod = scene.entry.reason, short_name(scene.entry.subject)
     light = [f"pod/{pod}", f"deployment/{scene.app}"]
     if reason.key == "pod-unschedulable":
         sentences, light = [say("no-worker", app=scene.app), say("reserved")], [*light, "queue"]
+    elif reason.key == "container-crashes":
+        ending = _describe_exit(scene, scene.world.store.get(Pod, str(reason.params["pod"])))
+        sentences = [ending or reason, say("back-off")]
     else:
         sentences = [say(reason.key, **reason.params | {"app": scene.app})]
     return Line(sentences, light, scene.kubectl(f"describe pod {pod}"))
 
 
+def _tell_kill(scene: Scene) -> Line | None:
+    for pod in pods_of(scene.world, scene.app_key):
+        if (reason := _describe_exit(scene, pod)) and reason.key in KILLS:
+            name = pod.metadata.name
+            light = [f"pod/{name}", *hurt_parts(scene)]
+            return Line(
+                [reason, describe_harm(scene)], light, scene.kubectl(f"describe pod {name}")
+            )
+    return None
+
+
+def _describe_exit(scene: Scene, pod: Pod | None) -> Reason | None:
+    """Say what has just ended one of a pod's containers, if anything has."""
+    run = scene.world.kubelets.run_of(pod) if pod else None
+    for container in run.runs() if run else ():
+        ended = container.ended or container.last
+        if ended and scene.at - ended.finished < PROXY_LAG:
+            if probe := fatal_probe(container, ended):
+                return say("probe-killed", app=scene.app, probe=probe.lower())
+            return say(EXITS.get(ended.reason, "container-crashes"), app=scene.app)
+    return None
+
+
 STAGES: list[tuple[tuple[str, ...], str, Teller]] = [
     ((*AUTOSCALES, "deployment-scaled"), "scaling", _tell_controller),
     (("rollout-begins", "rollout-returns"), "rollout", _tell_controller),
-    (("evicted-by-drain",), "evicting", _tell_controller),
+    (("evicted-by-drain", "pod-evicted"), "evicting", _tell_controller),
     (("endpoints-lost",), "no-endpoints", _tell_endpoints),
-    (("pod-scheduled",), "starting", _tell_pod),
-    (BLOCKERS, "stuck", _tell_pod),
+    (("pod-scheduled",), "starting", tell_pod),
+    (BLOCKERS, "stuck", tell_pod),
     (("endpoints-listed",), "serving", _tell_endpoints),
 ]

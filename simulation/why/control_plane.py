@@ -4,11 +4,13 @@ from collections.abc import Iterator
 from functools import partial
 
 from simulation.kernel.units import Instant
+from simulation.kube.faults.outages import PROXY_LAG
 from simulation.kube.store.ledger import Entry
-from simulation.why.harm import describe_harm
+from simulation.why.harm import failing_services
 from simulation.why.steps import Cue, Line, Scene, say
 from simulation.why.subject import NO_QUORUM
 from simulation.why.survey import Survey, short_name
+from simulation.why.thread import Thread
 from simulation.why.workers import describe_fault
 
 STATUS = "etcdctl endpoint status --cluster -w table"
@@ -16,65 +18,124 @@ LEASES = "kubectl get leases -n kube-system"
 READY = "kubectl get --raw /readyz"
 
 
-def list_cues(survey: Survey) -> Iterator[Cue]:
+def list_cues(thread: Thread) -> Iterator[Cue]:
     """Yield the steps that have happened so far."""
-    action, lost = survey.action, survey.first(*NO_QUORUM)
-    elected = survey.first("etcd-leader-elected")
-    if elected and not lost and (cues := Election(survey, elected).list_cues()):
+    survey, lost = thread.survey, thread.first(*NO_QUORUM)
+    elected = thread.first("etcd-leader-elected")
+    if elected and not lost and (cues := Election(thread, elected).list_cues()):
         yield from cues
         return
-    yield Cue("fault", action.at, action, _tell_fault, action.at)
-    yield Cue(
-        "no-quorum" if lost else "majority", action.at, lost or action, _tell_quorum, action.at
+    fault = survey.parts_of(thread.action)[-1]
+    yield Cue("fault", fault.at, fault, _tell_fault, fault.at)
+    if not lost:
+        yield Cue("majority", fault.at, fault, _tell_quorum, fault.at)
+        if taken := thread.first("office-taken"):
+            yield Cue("takeover", taken.at, taken, _tell_lease, taken.at)
+        return
+    restored = _find_restoration(survey, lost)
+    end = restored.at if restored else survey.end
+    during = [each for each in survey.ledger.since(lost.id) if each.at < end]
+    since = max(lost.at, fault.at)
+    yield Cue("no-quorum", since, lost, _tell_quorum, since)
+    stopped = next((e for e in during if e.reason.key in ("office-vacant", "office-lost")), None)
+    refused = next((e for e in during if e.reason.key == "asked-in-vain"), None)
+    for entry in sorted(filter(None, (stopped, refused)), key=lambda each: each.id):
+        phase, tell = ("stopped", _tell_lease) if entry is stopped else ("refused", _tell_refusal)
+        yield Cue(phase, max(since, entry.at), entry, tell, entry.at)
+    if restored:
+        yield Cue("recovered", end, restored, _tell_restored, end)
+    else:
+        yield Cue("now", end, lost, _tell_workers, end)
+
+
+def list_blockades(survey: Survey, since: Instant) -> Iterator[Cue]:
+    """Yield the first loss of the quorum that kept Kubernetes from reacting to an outage, and its end."""
+    for lost in (e for e in survey.ledger.entries.values() if e.reason.key in NO_QUORUM):
+        restored, start = _find_restoration(survey, lost), max(lost.at, since)
+        if not restored or restored.at > start + PROXY_LAG:
+            yield Cue("no-quorum", start, lost, _tell_blockade, start)
+            if restored:
+                yield Cue("quorum", restored.at, restored, _tell_restored, restored.at)
+            return
+
+
+def _find_restoration(survey: Survey, lost: Entry) -> Entry | None:
+    return next(
+        (e for e in survey.ledger.since(lost.id) if e.reason.key == "quorum-restored"), None
     )
-    if entry := survey.first("office-lost" if lost else "office-taken"):
-        yield Cue("stopped" if lost else "takeover", entry.at, entry, _tell_lease, entry.at)
-    later = survey.ledger.since(lost.id) if lost else []
-    if restored := next((e for e in later if e.reason.key == "quorum-restored"), None):
-        yield Cue("recovered", restored.at, restored, _tell_restored, restored.at)
-    elif lost:
-        yield Cue("now", survey.end, lost, _tell_workers, survey.end)
+
+
+def _find_absent(scene: Scene) -> list[str]:
+    """Return the voters outside the largest group that's still in touch."""
+    group = max(scene.tables["quorum"]["etcd"]["reaches"].values(), key=len, default=())
+    return [n for n, row in scene.tables["member"].items() if row["votes"] and n not in group]
+
+
+def _count_voters(scene: Scene) -> dict[str, int]:
+    quorum = scene.tables["quorum"]["etcd"]
+    return {"up": quorum["connected"], "total": quorum["all"], "needed": quorum["quorum"]}
 
 
 def _tell_fault(scene: Scene) -> Line:
-    return Line([describe_fault(scene.entry)], scene.survey.nodes, STATUS)
+    nodes = scene.thread.nodes
+    earlier = [name for name in _find_absent(scene) if name not in nodes]
+    detail = say("already-out", nodes=", ".join(earlier)) if earlier else None
+    return Line([describe_fault(scene.survey, scene.entry), detail], [*nodes, *earlier], STATUS)
 
 
 def _tell_quorum(scene: Scene) -> Line:
-    quorum = scene.tables["quorum"]["etcd"]
-    count = say("voters", up=quorum["connected"], total=quorum["all"], needed=quorum["quorum"])
-    return Line(
-        [count, say("can-save" if quorum["has"] else "cannot-save")],
-        list(scene.tables["member"]),
-        READY,
-    )
+    result = say("can-save" if scene.tables["quorum"]["etcd"]["has"] else "cannot-save")
+    return Line([say("voters", **_count_voters(scene)), result], [*scene.tables["member"]], READY)
+
+
+def _tell_blockade(scene: Scene) -> Line:
+    sentences = [say("no-quorum", **_count_voters(scene)), say("cannot-react")]
+    if absent := _find_absent(scene):
+        sentences[0] = say("no-quorum-without", nodes=", ".join(absent), **_count_voters(scene))
+    return Line(sentences, list(scene.tables["member"]), READY)
 
 
 def _tell_restored(scene: Scene) -> Line:
-    return Line([say("restored"), say("can-save")], list(scene.tables["member"]), READY)
+    count = say("restored", **_count_voters(scene))
+    return Line([count, say("can-save")], list(scene.tables["member"]), READY)
 
 
 def _tell_lease(scene: Scene) -> Line:
-    reason = scene.entry.reason
-    return Line([say(reason.key, **reason.params)], [str(reason.params["node"])], LEASES)
+    key, params = scene.entry.reason.key, scene.entry.reason.params
+    headline = say(key, office=params["office"], node=params["node"])
+    detail = None if key == "office-taken" else say("no-takeover")
+    return Line([headline, detail], [str(params["node"])], LEASES)
+
+
+def _tell_refusal(scene: Scene) -> Line:
+    return Line([say("refused")], list(scene.tables["member"]), READY)
 
 
 def _tell_workers(scene: Scene) -> Line:
-    workers = [name for name, row in scene.tables["machine"].items() if row["role"] == "worker"]
-    return Line([say("pods-stay"), describe_harm(scene), say("nothing-heals")], workers, READY)
+    machines, count = scene.tables["machine"], _count_voters(scene)
+    workers = [name for name, row in machines.items() if row["role"] == "worker"]
+    absent, way_out = _find_absent(scene), say("nothing-heals", **count)
+    is_only_power = (
+        all(machines[e]["power"] == "off" for e in absent) and "link" not in scene.tables
+    )
+    if is_only_power and count["up"] < count["needed"]:
+        way_out = say("power-on", count=count["needed"] - count["up"], nodes=", ".join(absent))
+    headline = say("pods-stay-some" if failing_services(scene.tables) else "pods-stay")
+    return Line([headline, way_out], workers, READY)
 
 
 class Election:
     """The round of an election that its winner won."""
 
-    def __init__(self, survey: Survey, elected: Entry) -> None:
-        self._action, self._elected = survey.action, elected
+    def __init__(self, thread: Thread, elected: Entry) -> None:
+        survey, self._elected = thread.survey, elected
+        self._action = survey.parts_of(thread.action)[-1]
         self._winner, self._term = short_name(elected.subject), elected.reason.params["term"]
         self._ballots = [
             (kind, sender, receiver, sent, arrives, is_granted)
             for _, sender, receiver, kind, sent, arrives, term, is_granted in survey.ballots.values()
             if term == self._term
-            and survey.action.at <= sent <= elected.at
+            and self._action.at <= sent <= elected.at
             and (receiver if "reply" in kind else sender) == self._winner
         ]
 
@@ -108,7 +169,7 @@ class Election:
         node, quorum = self._winner, scene.tables["quorum"]["etcd"]
         voters, members = self._voters(scene.at), scene.tables["member"]
         sentences = {
-            "fault": [describe_fault(self._action), say("no-leader")],
+            "fault": [describe_fault(scene.survey, self._action), say("no-leader")],
             "silence": [say("timeout", node=node), say("random-timers")],
             "requests": [say("asked-for-votes", node=node)],
             "replies": [say("voted", voters=", ".join(voters), node=node), say("one-vote")],
@@ -134,5 +195,5 @@ class Election:
             "votes": {node: votes[kind]} if kind in votes else {},
             "winner": node if kind == "result" else "",
         }
-        light = {"fault": scene.survey.nodes, "replies": voters}.get(kind, [node])
+        light = {"fault": scene.thread.nodes, "replies": voters}.get(kind, [node])
         return Line(sentences, light, STATUS, beat)

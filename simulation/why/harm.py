@@ -1,12 +1,22 @@
-"""The sentences about failed requests, and the last step of a story, which names the weakness."""
+"""The sentences and steps about failing requests."""
+
+from collections.abc import Iterator
+from functools import partial
 
 from simulation.kernel.reasons import Reason
-from simulation.kernel.units import SECOND
-from simulation.kube.network.traffic.failures import FELT
+from simulation.kube.network.traffic.failures import FELT, OVERLOADED
 from simulation.projection.deltas import Tables
-from simulation.projection.outages import PARTS
+from simulation.why.blame import is_major
+from simulation.why.limits import NAMED_SERVICES_MAX
 from simulation.why.steps import Cue, Line, Scene, say
-from simulation.why.survey import Survey, short_name
+from simulation.why.survey import Harm, short_name
+from simulation.why.thread import Thread, find_worst
+
+CAUSES = (
+    *(OVERLOADED, "stopping", "not-listening", "no-service", "unknown-host", "app-error"),
+    *("cable", "policy", "dns", "ingress", "no-ingress", "not-found"),
+)
+"""The causes of harms that get a step. A Service without endpoints has one from the ledger."""
 
 
 def failing_services(tables: Tables) -> list[str]:
@@ -22,61 +32,51 @@ def hurt_parts(scene: Scene) -> list[str]:
 
 
 def describe_harm(scene: Scene) -> Reason | None:
-    """Say whose requests are failing, if any are."""
-    names = failing_services(scene.tables)
-    if len(names) == 1 and names[0]:
-        return say("service-failed", service=names[0])
-    return say("requests-failed") if names else None
+    """Say whose requests are failing because of the thread's action, if any are."""
+    return _describe_victims([e.harm for e in scene.thread.tolls if e.at <= scene.at < e.until])
 
 
-def ending(survey: Survey) -> Cue:
-    """Return the cue for the end of an outage, or for the present."""
-    is_over = survey.outage is not None and survey.outage.end is not None
-    latest = next(filter(survey.is_about_app, reversed(survey.effects)), survey.action)
-    entry = survey.first("users-recover") or latest
-    return Cue("recovered" if is_over else "now", survey.end, entry, _tell_ending, survey.end)
-
-
-def _tell_ending(scene: Scene) -> Line | None:
-    survey, outage = scene.survey, scene.survey.outage
-    light = [*scene.app_parts, "users", f"service/{short_name(survey.service)}"]
-    command = scene.kubectl("get pods -o wide")
-    if outage is None or outage.end is None:
-        problems = [
-            Reason(**row["reason"])
-            for row in scene.tables.get("problem", {}).values()
-            if row["level"] == "bad"
-            and {row["app"], row["service"]} & {survey.app, survey.service} - {""}
-        ]
-        if outage and failing_services(scene.tables):
-            cause = _weakness(survey) or next(iter(problems), None)
-            if f"overloaded {survey.service}" in scene.tables.get("harm", {}):
-                cause = say("overloaded", app=short_name(survey.service))
-            return Line([say("still-failing"), cause], [*light, *hurt_parts(scene)], command)
-        is_waiting = any(each["unfit"] for each in scene.tables.get("pod", {}).values())
-        light = [*scene.app_parts, "queue"] if is_waiting else scene.app_parts
-        return Line(problems[:1], light, command) if problems else None
-    count, time = sum(outage.failed.values()) // PARTS, outage.end - survey.action.at
-    if not count:
-        was_tested = scene.tables.get("route") and survey.first("pod-evicted")
-        return Line(
-            [say("unharmed", time=time), say("spread") if was_tested else None], light, command
-        )
-    key = "brief-cost" if 2 * outage.failing_for < time else "cost"
-    cost = say(key, time=time, count=count, seconds=max(1, outage.failing_for // SECOND))
-    if not outage.is_preventable:
-        return Line([cost, say("not-the-app")], ["ingress"], command)
-    overlap = say("overlap") if len(outage.actions) > 1 else None
-    return Line([cost, overlap, _weakness(survey)], light, command)
-
-
-def _weakness(survey: Survey) -> Reason | None:
-    app, hosts = short_name(survey.app), survey.hosts
-    drained = survey.first("evicted-by-drain", where=survey.is_about_app)
-    nodes = [drained.reason.params["node"]] if drained else survey.nodes
-    lost = sum(host in nodes for host in hosts)
-    if not lost:
+def _describe_victims(harms: list[Harm]) -> Reason | None:
+    names = sorted({short_name(each.called) for each in harms})
+    if not names:
         return None
-    if len(hosts) == 1:
-        return say("no-second-pod", app=app)
-    return say("too-few-left", app=app, lost=lost, total=len(hosts))
+    if len(names) > NAMED_SERVICES_MAX or not all(names):
+        return say("requests-failed")
+    service, *others = {short_name(each.service) for each in harms}
+    if service and not others and service not in names:
+        return say("dependency-failed", service=service, services=", ".join(names))
+    return say("service-failed", services=", ".join(names))
+
+
+def find_problem(scene: Scene) -> Reason | None:
+    """Return the lab's diagnosis of the thread's app, which names the field at fault."""
+    own = {scene.thread.app, scene.thread.service} - {""}
+    rows = (row for row in scene.tables.get("problem", {}).values() if row["level"] == "bad")
+    found = (e for e in rows if {e["app"], e["service"]} & own or (not own and e["at"] == "source"))
+    return next((Reason(**row["reason"]) for row in found), None)
+
+
+def list_errors(thread: Thread) -> Iterator[Cue]:
+    """Yield the start of each way in which an action lost a tenth or more of its requests."""
+    for cause in CAUSES:
+        tolls = [each for each in thread.tolls if _cause_of(each.harm) == cause]
+        if is_major(tolls, thread.tolls) and (worst := find_worst(tolls)):
+            first = next(each for each in tolls if each.harm.service == worst.service)
+            yield Cue("errors", first.at, thread.action, partial(_tell_cause, first.harm), first.at)
+
+
+def _cause_of(harm: Harm) -> str:
+    if harm.is_overload:
+        return OVERLOADED
+    # A lost worker's own step names its ingress controller.
+    return "node" if harm.nodes and not harm.service else harm.cause
+
+
+def _tell_cause(harm: Harm, scene: Scene) -> Line:
+    cause, service = _cause_of(harm), short_name(harm.service)
+    alike = [each for each in scene.survey.span_at(scene.at).harms if _cause_of(each) == cause]
+    at_fault = ", ".join(sorted({short_name(each.service) for each in alike}))
+    light = [f"pod/{short_name(harm.app)}", f"service/{service}", *hurt_parts(scene)]
+    command = scene.kubectl("top pods" if harm.is_overload else "get pods -o wide")
+    headline = say(f"harm-{cause}", service=service, services=at_fault)
+    return Line([headline, _describe_victims(alike)], light, command)

@@ -7,22 +7,31 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
 from simulation.kernel.units import Instant
 from simulation.kube.store.ledger import Entry
+from simulation.kube.world import World
 from simulation.projection.deltas import Tables
 from simulation.why.survey import Survey, short_name
+from simulation.why.thread import Thread
 
 
 class Scene(NamedTuple):
     """The lab at a step's moment."""
 
-    survey: Survey
+    thread: Thread
     entry: Entry
     at: Instant
     tables: Tables
+    world: World
+    """It moves on to the next step, so only the step's teller may read it."""
+
+    @property
+    def survey(self) -> Survey:
+        """The facts of the whole story."""
+        return self.thread.survey
 
     @property
     def app_key(self) -> str:
-        """The app of the entry's pod, or else the story's."""
-        return self.survey.apps.get(self.entry.subject) or self.survey.app or self.survey.service
+        """The app of the entry's pod, or else the thread's."""
+        return self.survey.apps.get(self.entry.subject) or self.thread.app or self.thread.service
 
     @property
     def app(self) -> str:
@@ -64,6 +73,10 @@ class Cue(NamedTuple):
     tell: Teller
     at: Instant | None = None
     """The moment to show. By default, that's once the entry's immediate effects are in."""
+
+
+Plot = list[tuple[Thread, Cue]]
+"""A story's cues, in order."""
 
 
 class Step(NamedTuple):

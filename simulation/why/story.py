@@ -7,25 +7,44 @@ from itertools import zip_longest
 from msgspec import to_builtins
 
 from simulation.kernel.meter import TooMuchWork
+from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
 from simulation.projection.deltas import Tables, compute_delta
 from simulation.projection.frame import FrameFolder
+from simulation.terminal.effects import is_action
 from simulation.trace.history import History, Playback
 from simulation.trace.limits import TRACE_SECONDS_MAX
-from simulation.why import changes, control_plane, workers
+from simulation.why import control_plane, outage
 from simulation.why.harm import failing_services
 from simulation.why.limits import STORY_STEPS_MAX
 from simulation.why.sentences import PHASES, put_into_words
-from simulation.why.steps import Cue, Scene, Step
+from simulation.why.steps import Plot, Scene, Step
 from simulation.why.subject import CONTROL_PLANE, Subject, find_subject, list_subjects
 from simulation.why.survey import Survey, short_name
+from simulation.why.thread import Thread
 
 SETTLED: Duration = 600
 """By then, controllers and proxies have acted on a change."""
 FINAL_PHASES = ("recovered", "serving", "majority", "takeover")
+DISPENSABLE = (
+    *("starting", "unnoticed", "serving", "rollout", "no-endpoints", "waiting", "scaling"),
+    *(
+        "evicting",
+        "attempt",
+        "errors",
+        "killed",
+        "stuck",
+        "replacing",
+        "quorum",
+        "returning",
+        "fix",
+        "no-quorum",
+    ),
+)
+"""The phases that a long story loses, starting with the easiest to guess. Causes and endings always stay."""
 HASHED_NAME = re.compile(r"[a-z0-9.-]+-[a-z0-9]{5}\b")
 
 
@@ -44,45 +63,62 @@ def tell_latest_story(history: History, lab: Lab, first_entry: int) -> list[Step
     """Return the story of an action from a ledger entry on, if one can be told. The history leads up to `lab`."""
     for about, subject in list_subjects(lab, first_entry):
         action = subject.actions[0]
-        if about == CONTROL_PLANE or action.reason.key in (*workers.FAULTS, *changes.ACTIONS):
+        if is_action(lab.world, action):
             try:
                 end = min(lab.now, action.at + TRACE_SECONDS_MAX * SECOND)
-                return _tell(history, subject, about, end)
+                return _tell(history, subject, about, end, first_entry)
             except TooMuchWork:
                 break
     return []
 
 
-def _tell(history: History, subject: Subject, about: str, now: Instant) -> list[Step]:
-    survey = Survey(history, subject, now)
-    if survey.ledger.entries.get(survey.action.id) != survey.action:
+def _tell(
+    history: History, subject: Subject, about: str, now: Instant, first_entry: int = 0
+) -> list[Step]:
+    survey, asked = Survey(history, subject, now, first_entry), subject.actions[0]
+    if survey.ledger.entries.get(asked.id) != asked or asked.id not in survey.origins:
         return []
-    steps = _play(history, survey, _choose_cues(survey, about))
-    # A long story loses the steps just after its action, which are the easiest to guess.
-    del steps[1 : -(STORY_STEPS_MAX - 1)]
+    steps = _play(history, _choose_plot(survey, subject, about))
+    _shorten(steps)
     return steps if len(steps) > 1 else []
 
 
-def _choose_cues(survey: Survey, about: str) -> list[Cue]:
-    key = survey.action.reason.key
+def _choose_plot(survey: Survey, subject: Subject, about: str) -> Plot:
+    if subject.outage:
+        return outage.list_cues(survey)
+    thread = Thread(survey, survey.origins[subject.actions[0].id], subject.app, subject.service)
     if about == CONTROL_PLANE:
-        return list(control_plane.list_cues(survey))
-    if key in workers.FAULTS:
-        return list(workers.list_cues(survey))
-    return list(changes.list_cues(survey)) if key in changes.ACTIONS else []
+        return [(thread, cue) for cue in control_plane.list_cues(thread)]
+    return outage.weave([thread], thread, 0)
 
 
-def _play(history: History, survey: Survey, cues: list[Cue]) -> list[Step]:
-    playback, steps = Playback(history), []
+def _play(history: History, plot: Plot) -> list[Step]:
+    playback, steps = Playback(history), list[Step]()
     folder = FrameFolder(playback.lab)
     folder.subscribe(["problems"])
-    for cue, following in zip_longest(cues, cues[1:]):
-        last_moment = following.since - 1 if following else survey.end
-        lab = playback.play_to(cue.at or max(cue.since, min(cue.since + SETTLED, last_moment)))
-        scene = Scene(survey, cue.entry, lab.now, folder.snapshot())
+    for (thread, cue), following in zip_longest(plot, plot[1:]):
+        last_moment = following[1].since - 1 if following else thread.survey.end
+        lab = playback.play_to(max(cue.since, min(cue.at or cue.since + SETTLED, last_moment)))
+        scene = Scene(thread, cue.entry, lab.now, folder.snapshot(), lab.world)
         if line := cue.tell(scene):
-            steps.append(Step(cue, scene, line))
+            steps += _skip_repeats(Step(cue, scene, line), steps[-1].sentences if steps else [])
     return steps
+
+
+def _skip_repeats(step: Step, said: list[Reason]) -> list[Step]:
+    """Leave out what the previous step said. Threads can share a step, as when one repair ends two faults."""
+    headline, *details = step.line.sentences
+    line = step.line._replace(sentences=[headline, *(e for e in details if e not in said)])
+    is_repeat = [headline] == said[:1] and step.cue.phase in DISPENSABLE
+    return [] if is_repeat else [step._replace(line=line)]
+
+
+def _shorten(steps: list[Step]) -> None:
+    has_overlap = len({each.scene.thread for each in steps}) > 1
+    for phase in DISPENSABLE:
+        for step in [each for each in steps if each.cue.phase == phase]:
+            if len(steps) > STORY_STEPS_MAX + has_overlap:
+                steps[:] = [each for each in steps if each is not step]
 
 
 def write_sentences(step: Step, translate: Callable[[str], str]) -> list[str]:
@@ -107,7 +143,8 @@ def describe_story(steps: list[Step], translate: Callable[[str], str]) -> list[J
     described: list[Json] = []
     before: Tables = {}
     for step, following in zip_longest(steps, steps[1:]):
-        cue, (survey, entry, at, tables), line = step
+        cue, scene, line = step
+        survey, entry, at, tables = scene.survey, scene.entry, scene.at, scene.tables
         is_over = cue.phase in FINAL_PHASES
         chain = survey.ledger.chain(entry.id)
         del chain[WHY_STEPS_MAX - 1 : -1]

@@ -1,6 +1,7 @@
 """Finds the action behind whatever a caption reports."""
 
 from collections.abc import Iterator
+from itertools import islice
 from typing import NamedTuple
 
 from simulation.kube.faults.declaration import BAD
@@ -14,8 +15,9 @@ from simulation.lab.inspect.causes import explaining_entry
 from simulation.lab.lab import Lab
 from simulation.lab.notable_events import severity_of
 from simulation.lab.setup.initial_world import OPENS_AT
-from simulation.projection.frame import FrameFolder
 from simulation.projection.rows import owner_of
+from simulation.terminal.effects import is_action
+from simulation.why.limits import SUSPECTS_MAX
 
 OUTAGE, CONTROL_PLANE = "outage", "control-plane"
 NO_QUORUM = ("quorum-lost", "quorum-apart")
@@ -37,7 +39,7 @@ class Subject(NamedTuple):
 def find_subject(lab: Lab, about: str, first_entry: int = 0) -> Subject | None:
     """`about` is OUTAGE, CONTROL_PLANE or an object, such as "Pod/default/web"."""
     if about == OUTAGE:
-        subject = _latest_outage(lab)
+        subject = _latest_outage(lab.world)
     elif about == CONTROL_PLANE:
         subject = _latest_control_plane_fault(lab.world)
     else:
@@ -56,22 +58,16 @@ def list_subjects(lab: Lab, first_entry: int) -> Iterator[tuple[str, Subject]]:
             yield about, subject
 
 
-def _latest_outage(lab: Lab) -> Subject:
-    log, routes = lab.world.outages, lab.world.traffic.state.routes
-    if log is None or not log.outages:
+def _latest_outage(world: World) -> Subject:
+    if world.outages is None or not world.outages.outages:
         return Subject([])
-    outage, harms = log.outages[-1], FrameFolder(lab).snapshot().get("harm", {})
-    if harms:
-        worst = max(harms.values(), key=lambda each: sum(each["failed"].values()))
-        on_nodes = [e for e in outage.actions if e.reason.params.get("node") in worst["nodes"]]
-        commands = [e for e in outage.actions if "node" not in e.reason.params]
-        return Subject(on_nodes or commands, outage, worst["service"])
-    # While no request fails, the caption is about the workers that are still missing.
-    if awaited := [e for e in outage.actions if e.reason.params.get("node") in log.missing]:
-        return Subject(awaited, outage)
-    hurt = [name for name in outage.failed if name in routes and outage.is_preventable]
-    route = max(hurt, key=outage.failed.__getitem__, default=None)
-    return Subject(outage.actions, outage, routes[route].service if route else "")
+    outage = world.outages.outages[-1]
+    actions = [each for each in outage.actions if is_action(world, each)]
+    if not any(each.at <= outage.start for each in actions):
+        # The log only looks a few seconds back for a cause, but a bad change can take minutes to hurt.
+        earlier = (e for e in reversed(world.ledger.entries.values()) if e.at <= outage.start)
+        actions += islice((e for e in earlier if is_action(world, e)), SUSPECTS_MAX)
+    return Subject(actions, outage)
 
 
 def _latest_control_plane_fault(world: World) -> Subject:

@@ -1,23 +1,34 @@
-"""The first pass over a story's history, which collects everything that its action caused."""
+"""The first pass over a story's history. It collects the facts: who did what, and which requests failed when."""
 
-from collections.abc import Callable
+from bisect import bisect_right
+from collections import defaultdict
+from typing import NamedTuple
 
 from simulation.chaos.apps import workloads_by_service
-from simulation.kernel.units import Instant
+from simulation.kernel.units import SECOND, Instant
 from simulation.kube.etcd.views import MessageRow
 from simulation.kube.faults.lost_nodes import find_lost_nodes
-from simulation.kube.network.traffic.failures import LOADS
+from simulation.kube.faults.outages import has_recovered
+from simulation.kube.network.dns.resolver import DNS_SERVICE
+from simulation.kube.network.flows import MilliRate
+from simulation.kube.network.traffic.failures import LOADS, OVERLOADED
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import is_active, is_ready
 from simulation.kube.store.ledger import Entry, Ledger
 from simulation.kube.store.store import Change
-from simulation.projection.frame import FrameFolder
+from simulation.lab.setup.initial_world import OPENS_AT
+from simulation.projection.harms import Cause, list_causes
 from simulation.projection.rows import owner_of
-from simulation.terminal.effects import Effects
+from simulation.terminal.effects import continues, is_action
 from simulation.trace.history import History, Playback
 from simulation.why.subject import AUTOSCALES, Subject
+
+ADD_ONS = {"dns": DNS_SERVICE, "no-ingress": "ingress-nginx/ingress-nginx-controller"}
+"""The Service at fault, for the causes that name none."""
+TOGETHER = SECOND
+"""Machines that lose power this close together are one failure."""
 
 
 def short_name(key: str) -> str:
@@ -25,84 +36,138 @@ def short_name(key: str) -> str:
     return key.rpartition("/")[2]
 
 
-class Survey:
-    """One action, its effects, and the app that suffered most from them."""
+class Harm(NamedTuple):
+    """Requests to one route that fail for one reason."""
 
-    def __init__(self, history: History, subject: Subject, now: Instant) -> None:
-        self.outage, self.service, self.app = subject.outage, subject.service, subject.app
-        self.end = (self.outage and self.outage.end) or now
+    route: str
+    rate: MilliRate
+    cause: str
+    """A key of `Cause`."""
+    called: str
+    """The Service that customers call."""
+    service: str
+    """The Service at fault."""
+    app: str
+    nodes: dict[str, str]
+    """The lost workers that its pods are on, each with its fault."""
+    is_overload: bool
+
+
+class Span(NamedTuple):
+    """A time in which the traffic stayed the same. It lasts until the next one."""
+
+    at: Instant
+    harms: list[Harm]
+    demand: dict[str, int]
+    """Requests per second, by route."""
+
+
+class Survey:
+    """What happened between a checkpoint and the end of a story."""
+
+    def __init__(self, history: History, subject: Subject, now: Instant, first_entry: int) -> None:
+        self.outage, self._first_entry = subject.outage, first_entry
+        self.end = min((self.outage and self.outage.end) or now, now)
         self.ledger = Ledger()
         """Unlike the lab's own ledger, it forgets nothing."""
         self.apps: dict[str, str] = {}
         """The app of every pod that existed during the story, by the pod's subject."""
         self.ballots: dict[int, MessageRow] = {}
-        self._playback = Playback(history, self._collect)
-        self._world = self._playback.lab.world
-        self._world.observers.append(self._note_change)
-        for pod in self._world.store.list(Pod):
-            self._note_pod(pod)
-        hosts = {each.id: self._play_action(each) for each in subject.actions}
-        self._playback.play_to(self.end)
-        self.action = next(
-            (each for each in subject.actions if self._hits_app(each, hosts[each.id])),
-            subject.actions[0],
-        )
-        self.nodes, self.effects = self._nodes_of(self.action), self._effects_of(self.action)
-        self.hosts = hosts[self.action.id].get(self.app, [])
-        """The node of each of the app's ready pods, just before the action."""
-
-    def first(self, *keys: str, where: Callable[[Entry], bool] = lambda _: True) -> Entry | None:
-        """Return the earliest effect whose key starts with one of these."""
-        return next((e for e in self.effects if e.reason.key.startswith(keys) and where(e)), None)
-
-    def is_about_app(self, entry: Entry) -> bool:
-        """Return whether an entry is about the story's app. Without one, any of the user's apps counts."""
-        if entry.subject in self.apps:
-            app = self.apps[entry.subject]
-            return app == self.app if self.app else app.partition("/")[0] not in SYSTEM_NAMESPACES
-        names = {entry.reason.params.get(e) for e in ("deployment", "target", "service", "name")}
-        return not names.isdisjoint({short_name(self.app), short_name(self.service)})
-
-    def _play_action(self, action: Entry) -> dict[str, list[str]]:
-        """Play up to an action, and return where each app's pods were."""
-        world, hosts = self._world, dict[str, list[str]]()
-        self._playback.play_to(action.at, before_commands=True)
+        self.spans: list[Span] = []
+        self.exits: list[tuple[Instant, str]] = []
+        """When a kubelet reported that a container had stopped, and the container's app."""
+        self.origins: dict[int, Entry] = {}
+        """The action behind each entry that has one. If there are several, it's the latest."""
+        self.effects: dict[int, list[Entry]] = defaultdict(list)
+        """The reverse of `origins`. Each list starts with the action."""
+        self._hosts: dict[str, list[tuple[Instant, str]]] = defaultdict(list)
+        playback = Playback(history, self._collect)
+        self._world = world = playback.lab.world
+        self._start, self._selected = world.now, workloads_by_service(world)
+        self._zones = {name: each.zone for name, each in world.machines.items()}
         for pod in world.store.list(Pod):
-            if is_ready(pod) and is_active(pod):
-                hosts.setdefault(self.apps[f"Pod/{key_of(pod)}"], []).append(pod.spec.node_name)
-        selected = workloads_by_service(world).get(self.service, [])
-        self.app = self.app or (selected[0].key if selected else "")
-        lab = self._playback.play_to(action.at)
-        # The app that customers call may only fail because of one that it depends on.
-        if find_lost_nodes(world) and not self._hits_app(action, hosts):
-            harm = FrameFolder(lab).snapshot().get("harm", {}).get("node")
-            routes = world.traffic.state.routes
-            if harm and any(routes[name].service == self.service for name in harm["failed"]):
-                self.app = self.app if self.app in harm["apps"] else harm["apps"][0]
-        return hosts
+            self._note_pod(pod, pod, -1)
+        self._note_traffic()
+        world.observers.append(self._note_change)
+        world.traffic_observers.append(self._note_traffic)
+        playback.play_to(self.end)
+        self._zones |= {name: each.zone for name, each in world.machines.items()}
+        self._trace_origins()
 
-    def _nodes_of(self, action: Entry) -> list[str]:
-        machines = self._world.machines.values()
-        return [
-            e.name for e in machines if action.subject in (f"Machine/{e.name}", f"Zone/{e.zone}")
-        ]
+    @property
+    def actions(self) -> list[Entry]:
+        """What people and real clients did, oldest first."""
+        return [each[0] for each in self.effects.values()]
 
-    def _hits_app(self, action: Entry, hosts: dict[str, list[str]]) -> bool:
-        if nodes := self._nodes_of(action):
-            return not set(nodes).isdisjoint(hosts.get(self.app, ()))
-        route = self._world.traffic.state.routes.get(str(action.reason.params.get("route")))
-        if route is not None:
-            return route.service == self.service
-        return any(map(self.is_about_app, self._effects_of(action)))
+    def can_show(self, entry: Entry) -> bool:
+        """Return whether an entry is late enough to get a step."""
+        return entry.at >= self._start and entry.id >= self._first_entry
 
-    def _effects_of(self, action: Entry) -> list[Entry]:
-        effects, is_load = Effects(action), action.reason.key in LOADS
-        for entry in self.ledger.since(action.id):
-            if is_load and entry.reason.key.startswith(AUTOSCALES):
-                effects.entries[entry.id] = entry
+    def parts_of(self, action: Entry) -> list[Entry]:
+        """Return the commands that make up an action."""
+        return [each for each in self.effects[action.id] if not each.causes]
+
+    def nodes_of(self, action: Entry) -> list[str]:
+        """Return the machines that a fault or a repair is about."""
+        parts = self.parts_of(action)
+        ends = (str(each.reason.params.get(name, "")) for each in parts for name in ("a", "b"))
+        subjects = {f"Machine/{name.strip()}" for end in ends for name in end.split(",")}
+        subjects |= {each.subject for each in parts}
+        if action.subject.startswith("Pool/") and self.outage:
+            return list(self.outage.nodes)
+        return [n for n, zone in self._zones.items() if {f"Machine/{n}", f"Zone/{zone}"} & subjects]
+
+    def hosts_before(self, app: str, at: Instant) -> list[str]:
+        """Return the node of each of an app's ready pods, just before an instant."""
+        lives = (each for pod, each in self._hosts.items() if self.apps[pod] == app)
+        hosts = (next((node for since, node in reversed(e) if since < at), "") for e in lives)
+        return [each for each in hosts if each]
+
+    def span_at(self, at: Instant) -> Span:
+        """Return the traffic at an instant."""
+        place = bisect_right(self.spans, at, key=lambda span: span.at)
+        return self.spans[max(0, place - 1)]
+
+    def is_about(self, entry: Entry, app: str, service: str) -> bool:
+        """Return whether an entry is about an app or its Service. Without either, any of the user's pods counts."""
+        if owner := self.apps.get(entry.subject):
+            is_any = not service and owner.partition("/")[0] not in SYSTEM_NAMESPACES
+            return owner == app if app else is_any
+        names = {entry.reason.params.get(e) for e in ("deployment", "target", "service", "name")}
+        return not names.isdisjoint({short_name(app), short_name(service)})
+
+    def _trace_origins(self) -> None:
+        last: Entry | None = None
+        routes = self._world.traffic.state.routes
+        loads, node_writes = dict[str, int](), dict[str, Entry]()
+        for entry in self.ledger.entries.values():
+            key, causes = entry.reason.key, list(entry.causes)
+            # Timers run these two controllers, so the ledger doesn't link them to what they reacted to.
+            if key.startswith(AUTOSCALES):
+                causes.append(loads.get(str(entry.reason.params.get("target")), loads.get("", 0)))
+            elif key in ("pod-marked", "pod-evicted"):
+                taint = node_writes.get(str(entry.reason.params["node"]))
+                causes += [taint.id] if taint and entry.at - taint.at < SECOND else []
+            if entry.at >= OPENS_AT and is_action(self._world, entry):
+                is_part = last is not None and self._continues(last, entry)
+                origin = self.origins[last.id] if last and is_part else entry
+                last = entry
+                if route := key in LOADS and routes.get(str(entry.reason.params["route"])):
+                    loads[""] = loads[short_name(route.service)] = entry.id
+            elif known := [self.origins[each] for each in causes if each in self.origins]:
+                origin = max(known, key=lambda each: each.id)
             else:
-                effects.extend([entry])
-        return list(effects.entries.values())[1:]
+                continue
+            self.origins[entry.id] = origin
+            self.effects[origin.id].append(entry)
+            if entry.subject.startswith("Node/") and key == "written-as-asked":
+                node_writes[short_name(entry.subject)] = entry
+
+    def _continues(self, earlier: Entry, later: Entry) -> bool:
+        is_power = later.reason.key in ("machine-off", "machine-booting")
+        is_repeat = earlier.reason.key == later.reason.key and later.at - earlier.at <= TOGETHER
+        is_new_story = earlier.id < self._first_entry <= later.id
+        return not is_new_story and ((is_power and is_repeat) or continues(earlier, later))
 
     def _collect(self) -> None:
         entries = self.ledger.entries
@@ -111,9 +176,50 @@ class Survey:
         self.ballots |= {each[0]: each for each in messages if "vote" in each[3]}
 
     def _note_change(self, change: Change) -> None:
-        if change.old is None and isinstance(change.new, Pod):
-            self._note_pod(change.new)
+        if isinstance(change.either, Pod):
+            pod = change.new if isinstance(change.new, Pod) else None
+            self._note_pod(change.either, pod, self._world.now)
+            if pod and isinstance(change.old, Pod) and _list_exits(pod) - _list_exits(change.old):
+                self.exits.append((self._world.now, self.apps[f"Pod/{change.key}"]))
 
-    def _note_pod(self, pod: Pod) -> None:
+    def _note_pod(self, pod: Pod, new: Pod | None, at: Instant) -> None:
         key = key_of(pod)
-        self.apps[f"Pod/{key}"] = owner_of(self._world, pod) or key.replace("/", "/Pod/")
+        if (subject := f"Pod/{key}") not in self.apps:
+            self.apps[subject] = owner_of(self._world, pod) or key.replace("/", "/Pod/")
+        host = new.spec.node_name if new and is_ready(new) and is_active(new) else ""
+        self._hosts[subject].append((at, host))
+
+    def _note_traffic(self) -> None:
+        world, log, harms = self._world, self._world.outages, []
+        if self.outage and log and log.failing and world.now >= self.outage.start:
+            faults = find_lost_nodes(world)
+            lost = {name: {"recovered": has_recovered(world, log, name)} for name in faults}
+            harms = [self._harm_of(*each, faults) for each in list_causes(world, lost)]
+        if self.spans and self.spans[-1].at == world.now:
+            self.spans.pop()
+        demand = {name: each.rps for name, each in world.traffic.state.routes.items()}
+        if not self.spans or self.spans[-1][1:] != (harms, demand):
+            self.spans.append(Span(world.now, harms, demand))
+
+    def _harm_of(self, route: str, rate: MilliRate, cause: Cause, faults: dict[str, str]) -> Harm:
+        service = cause.service or ADD_ONS.get(cause.key, "")
+        if service and service not in self._selected:
+            self._selected[service] = workloads_by_service(self._world).get(service, [])
+        apps = [self.apps[f"Pod/{key_of(pod)}"] for pod in cause.pods[:1]]
+        apps += [each.key for each in self._selected.get(service, [])]
+        return Harm(
+            route,
+            rate,
+            cause.key,
+            self._world.traffic.state.routes[route].service,
+            service,
+            apps[0] if apps else "",
+            {name: faults[name] for name in cause.nodes},
+            cause.is_overload or cause.key == OVERLOADED,
+        )
+
+
+def _list_exits(pod: Pod) -> set[Instant | None]:
+    statuses = pod.status.container_statuses if is_active(pod) else ()
+    states = (state for each in statuses for state in (each.state, each.last_state))
+    return {each.terminated.finished_at for each in states if each and each.terminated}

@@ -5,125 +5,165 @@ from collections.abc import Iterator
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
 from simulation.kube.faults.declaration import BAD
+from simulation.kube.faults.outages import PROXY_LAG
 from simulation.kube.store.ledger import Entry
-from simulation.lab.commands import STORIES
 from simulation.lab.notable_events import severity_of
-from simulation.terminal.effects import is_fault
-from simulation.why.harm import describe_harm, ending, hurt_parts
+from simulation.why.blame import family_of, is_major
+from simulation.why.harm import describe_harm, hurt_parts, list_errors
+from simulation.why.sentences import SENTENCES
 from simulation.why.steps import Cue, Line, Scene, say
 from simulation.why.survey import Survey, short_name
+from simulation.why.thread import Thread
 
-FAULTS = ("machine-off", "network-cut", "process-killed", "zone-off")
 ZONE_NOTICED = 30 * SECOND
 NODES = "kubectl get nodes"
 
 
-def list_cues(survey: Survey) -> Iterator[Cue]:
+def list_cues(thread: Thread) -> Iterator[Cue]:
     """Yield the steps that have happened so far."""
-    action, repair = survey.action, _find_repair(survey)
-    end = repair.at if repair else survey.end
-    noticed = survey.first("node-not-ready", where=lambda e: e.at <= end and _is_worker(survey, e))
-    evicted = survey.first("pod-evicted", where=lambda e: e.at <= end and survey.is_about_app(e))
-    yield Cue("fault", action.at, action, _tell_fault, action.at)
-    silent = survey.first("lease-not-renewed") or action
-    if (last_moment := (noticed.at if noticed else end) - 1) > action.at:
-        yield Cue("unnoticed", action.at, silent, _tell_unnoticed, (action.at + last_moment) // 2)
+    survey, repairs = thread.survey, _find_repairs(thread)
+    fault, lost = (
+        survey.parts_of(thread.action)[-1],
+        survey.outage.nodes if survey.outage else thread.nodes,
+    )
+    ends = {name: repairs[name].at if name in repairs else survey.end for name in thread.nodes}
+    end = max(ends.values(), default=survey.end)
+    # These aren't always effects in the ledger, as when a controller only sees the loss after a takeover.
+    reactions = [
+        each
+        for each in survey.ledger.since(fault.id)
+        if each.reason.key in ("node-not-ready", "pod-evicted")
+        and each.at <= ends.get(node := str(each.reason.params["node"]), -1)
+        and node in lost
+    ]
+    noticed = next((e for e in reactions if e.reason.key == "node-not-ready"), None)
+    evicted = next(
+        (e for e in reactions if e.subject in survey.apps and thread.is_about_app(e)), None
+    )
+    yield Cue("fault", fault.at, fault, _tell_fault, fault.at)
+    yield from (errors := list(list_errors(thread)))
+    silent = thread.first("lease-not-renewed") or fault
+    since = max([fault.at, *(e.since for e in errors if e.since < fault.at + PROXY_LAG)])
+    if (last_moment := (noticed.at if noticed else end) - 1) > since:
+        yield Cue("unnoticed", since, silent, _tell_unnoticed, (since + last_moment) // 2)
     if noticed:
         # A zone's workers are noticed over several seconds.
-        at = min(noticed.at + ZONE_NOTICED, evicted.at - 1 if evicted else end)
-        yield Cue("waiting", noticed.at, noticed, _tell_waiting, at if survey.nodes[1:] else None)
-    if evicted:
+        at = noticed.at + ZONE_NOTICED if thread.nodes[1:] else None
+        yield Cue("waiting", noticed.at, noticed, _tell_waiting, at)
+    if evicted and not is_hastened(survey, evicted):
         yield Cue("replacing", evicted.at, evicted, _tell_replacing)
-    if repair:
-        yield Cue("returning", repair.at, repair, _tell_repair)
-    yield ending(survey)
+    for repair in {each.id: survey.parts_of(each)[-1] for each in repairs.values()}.values():
+        yield Cue("returning", repair.at, repair, _tell_repair, repair.at)
 
 
-def describe_fault(action: Entry) -> Reason:
-    """Say what was done to a machine or a zone."""
-    key = action.reason.key
-    return say(key, **action.reason.params) if key in FAULTS else action.reason
+def describe_fault(survey: Survey, entry: Entry) -> Reason:
+    """Say what was done to a machine, a zone or a cable."""
+    action, (key, params) = survey.origins[entry.id], (entry.reason.key, entry.reason.params)
+    if len(survey.parts_of(action)) > 1:
+        return say(f"{key}-several", nodes=", ".join(survey.nodes_of(action)))
+    return say(key, **params) if f"why-{key}" in SENTENCES else entry.reason
 
 
-def _is_worker(survey: Survey, entry: Entry) -> bool:
-    return survey.outage is None or short_name(entry.subject) in survey.outage.nodes
+def is_hastened(survey: Survey, entry: Entry) -> bool:
+    """Return whether an entry is an eviction that a command caused, and not the end of a wait."""
+    origin = survey.origins.get(entry.id)
+    return entry.reason.key == "pod-evicted" and origin is not None and not family_of(origin)
 
 
-def _find_repair(survey: Survey) -> Entry | None:
-    later = (e for e in survey.ledger.since(survey.action.id) if e.subject == survey.action.subject)
-    return next(
-        (e for e in later if is_fault(e, STORIES) and severity_of(e.reason.key) != BAD), None
-    )
+def _find_repairs(thread: Thread) -> dict[str, Entry]:
+    """Return the action that undid the fault on each node."""
+    action, repairs = thread.action, dict[str, Entry]()
+    for each in thread.survey.actions:
+        is_repair = family_of(each) == family_of(action) and severity_of(each.reason.key) != BAD
+        if is_repair and each.id > action.id:
+            nodes = set(thread.survey.nodes_of(each))
+            # The repair of another cable only shares one end with the fault.
+            if nodes <= set(thread.nodes) or nodes >= set(thread.nodes):
+                repairs = dict.fromkeys(sorted(nodes & set(thread.nodes)), each) | repairs
+    return repairs
 
 
 def _tell_fault(scene: Scene) -> Line:
-    survey, harms = scene.survey, scene.tables.get("harm", {})
-    light, detail = [*survey.nodes, *hurt_parts(scene)], None
-    if len(survey.hosts) == 1 and survey.hosts[0] in survey.nodes:
-        detail = say("only-pod", app=scene.app, node=survey.hosts[0])
-    elif set(harms.get("ingress", {}).get("nodes", ())) & set(survey.nodes):
-        light, detail = [*light, "ingress"], say("ingress")
-    return Line(
-        [describe_fault(scene.entry), detail, describe_harm(scene)],
-        light,
-        scene.kubectl("get pods -o wide"),
-    )
+    thread, details = scene.thread, list[Reason | None]()
+    light = [*thread.nodes, *hurt_parts(scene)]
+    start = scene.survey.outage.start if scene.survey.outage else scene.at
+    hit = [each.harm.app for each in thread.tolls if each.harm.nodes and each.harm.service]
+    for app in dict.fromkeys(sorted(hit, key=lambda each: each != thread.app)):
+        hosts = scene.survey.hosts_before(app, thread.action.at)
+        there = [each for each in hosts if each in thread.nodes]
+        pods = {"app": short_name(app), "nodes": ", ".join(sorted(set(there)))}
+        if there and len(hosts) == 1 < len(scene.survey.hosts_before(app, start)):
+            details.append(say("only-pod-left", **pods))
+        elif there and len(hosts) == 1:
+            callers = ", ".join(thread.dependents) if app == thread.app else ""
+            key = "only-needed-pod" if callers else "only-pod"
+            details.append(say(key, **pods, services=callers))
+        elif there:
+            key = "pods-there" if len(there) < len(hosts) else "all-pods-there"
+            details.append(say(key, **pods, lost=len(there), total=len(hosts)))
+    ingress = [e for e in thread.tolls if e.harm.cause == "ingress" and e.at <= scene.at < e.until]
+    if ingress and is_major((e for e in thread.tolls if e.harm.cause == "ingress"), thread.tolls):
+        light, details = [*light, "ingress"], [say("ingress"), *details]
+    # An app that lost its only pod has no other step that would name it.
+    only = [each for each in details if each and each.key.startswith("why-only")]
+    sentences = [describe_fault(scene.survey, scene.entry), *only, *details, describe_harm(scene)]
+    return Line(sentences, light, scene.kubectl("get pods -o wide"))
 
 
 def _tell_unnoticed(scene: Scene) -> Line | None:
-    lost, nodes = scene.tables.get("lost", {}), scene.survey.nodes
+    lost, nodes = scene.tables.get("lost", {}), scene.thread.nodes
     unnoticed = [name for name in nodes if lost.get(name, {}).get("phase") == "unnoticed"]
-    if not unnoticed:
+    # Without a quorum, the step about the quorum says why nothing happens.
+    if not unnoticed or not scene.tables["quorum"]["etcd"]["has"]:
         return None
     limit = scene.tables["settings"]["lab"]["grace_s"] * SECOND
-    headline = say("listed-ready", node=nodes[0]) if len(nodes) == 1 else say("zone-listed-ready")
+    headline = say("listed-ready", nodes=", ".join(unnoticed))
     detail = say("no-controller") if lost[unnoticed[0]]["stalled"] else say("grace", time=limit)
     return Line([headline, detail], [*nodes, f"deployment/{scene.app}"], NODES)
 
 
 def _tell_waiting(scene: Scene) -> Line | None:
     node = short_name(scene.entry.subject)
-    lost = scene.tables.get("lost", {}).get(node)
-    if lost is None:
+    rows = scene.tables.get("lost", {})
+    if (lost := rows.get(node)) is None:
         return None
+    noticed = [e for e in scene.thread.nodes if rows.get(e, {}).get("phase") == "waiting"]
     wait = lost["tolerations"].get(scene.app_key, lost["toleration"])
     if lost["stalled"] in ("no-controller", "too-many", "tolerated"):
         sentences = [say("not-ready", node=node), say(lost["stalled"])]
-    elif wait and len(scene.survey.nodes) > 1:
-        sentences = [say("zone-waited", time=wait)]
+    elif wait and len(noticed) > 1:
+        sentences = [say("several-waited", nodes=", ".join(noticed), time=wait)]
     elif wait:
         detail = say("unlisted" if lost["fault"] == "kubelet" else "might-return")
         sentences = [say("waited", node=node, time=wait), detail]
     else:
         sentences = [say("not-ready", node=node)]
     return Line(
-        sentences, [*scene.survey.nodes, *hurt_parts(scene)], f"kubectl describe node {node}"
+        sentences, [*scene.thread.nodes, *hurt_parts(scene)], f"kubectl describe node {node}"
     )
 
 
 def _tell_replacing(scene: Scene) -> Line:
-    survey = scene.survey
-
-    def is_replacement(entry: Entry) -> bool:
-        return entry.at <= scene.at and survey.apps.get(entry.subject) == scene.app_key
-
-    bare = survey.first(
-        "pod-evicted", where=lambda e: e.at <= scene.at and "/Pod/" in survey.apps[e.subject]
-    )
-    headline, light = say("evicted", node=scene.entry.reason.params["node"]), scene.app_parts
-    details = [say("no-owner", app=short_name(bare.subject))] if bare else []
-    if placed := survey.first("pod-scheduled", where=is_replacement):
+    survey, node = scene.survey, scene.entry.reason.params["node"]
+    # The pods of a node are marked and replaced at about the same time.
+    recent = [e for e in survey.ledger.entries.values() if 0 <= scene.at - e.at < 2 * SECOND]
+    own = {e.reason.key: e for e in recent[::-1] if survey.apps.get(e.subject) == scene.app_key}
+    evicted = (each.subject for each in recent if each.reason.key == "pod-evicted")
+    bare = next((short_name(each) for each in evicted if "/Pod/" in survey.apps[each]), "")
+    headline, light = say("evicted", node=node), scene.app_parts
+    details = [say("no-owner", app=bare)] if bare else []
+    if placed := own.get("pod-scheduled"):
         headline = say("replaced", app=scene.app, node=placed.reason.params["node"])
-    elif survey.first("pod-unschedulable", where=is_replacement):
+    elif "pod-unschedulable" in own:
         details, light = [say("no-worker", app=scene.app)], [*light, "queue"]
     elif "/StatefulSet/" in scene.app_key:
         details = [say("held", app=scene.app)]
     if bare:
-        light = [*light, f"pod/{short_name(bare.subject)}"]
-    one_by_one = say("one-by-one") if len(survey.nodes) > 1 else None
+        light = [*light, f"pod/{bare}"]
+    one_by_one = say("one-by-one") if len(scene.thread.nodes) > 1 else None
     return Line([headline, *details, one_by_one], light, scene.kubectl("get pods -o wide"))
 
 
 def _tell_repair(scene: Scene) -> Line:
-    repaired = say("repaired", name=short_name(scene.entry.subject))
-    return Line([repaired, describe_harm(scene)], scene.survey.nodes, NODES)
+    nodes = scene.survey.nodes_of(scene.survey.origins[scene.entry.id])
+    return Line([describe_fault(scene.survey, scene.entry)], nodes, NODES)

@@ -5,7 +5,7 @@ import re
 import sys
 
 from tests.narration.record import check
-from tests.narration.visits import parse_visit, random_visit
+from tests.narration.visits import overlapping_visit, parse_visit, random_visit
 
 
 def seed_range(text):
@@ -24,7 +24,11 @@ parser.add_argument(
     action="append",
     help='play this instead, as in "default: power-off worker-3; watch 45"',
 )
+parser.add_argument(
+    "--overlapping", action="store_true", help="give each seed two or three failures at once"
+)
 parser.add_argument("--captions", action="store_true", help="print every caption")
 options = parser.parse_args()
 flags = ["--captions"] if options.captions else []
-sys.exit(check(options.script or map(random_visit, options.seeds), *flags))
+visit = overlapping_visit if options.overlapping else random_visit
+sys.exit(check(options.script or map(visit, options.seeds), *flags))

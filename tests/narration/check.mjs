@@ -9,9 +9,9 @@ import { buildScene } from "../../static/js/views/stage/model/build.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
 import { setOpened } from "../../static/js/words.js";
 import { LAWS as PICTURE_LAWS } from "./laws.mjs";
-import { STORY_LAWS } from "./story-laws.mjs";
+import { OUTAGE_LAWS, STORY_LAWS } from "./story-laws.mjs";
 
-const LAWS = { ...PICTURE_LAWS, ...STORY_LAWS };
+const LAWS = { ...PICTURE_LAWS, ...STORY_LAWS, ...OUTAGE_LAWS };
 const TURN_MS = 100;
 /** Controllers and proxies take a moment to follow each other, so a violation counts once it's on screen for a second. */
 const FRAMES_MIN = 10;
@@ -46,8 +46,10 @@ function screensOf({ frames: [first, ...frames], futures }) {
 }
 
 /** A step of Why? stays on screen, so any violation counts. */
-const stepsOf = ({ stories, frames }) =>
-  stories.flatMap((story) => story.map((step) => ({ ...step, story, step: Infinity, index: frames.length, frames: FRAMES_MIN })));
+const lasting = (visit, screen) => ({ ...screen, visit, step: Infinity, index: visit.frames.length, frames: FRAMES_MIN });
+const stepsOf = (visit) => Object.values(visit.stories).flatMap((story) => story.map((step) => lasting(visit, { ...step, story })));
+const outagesOf = (visit) =>
+  visit.outage ? [lasting(visit, { ...visit.outage, story: visit.stories.outage, text: visit.stories.outage.map(({ text }) => text).join(" / ") })] : [];
 
 /** Return the frames that a law applied to, and the first lasting violation of each of its claims. */
 function judge(law, screens) {
@@ -80,7 +82,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   }
   let isBroken = false;
   for (const [name, law] of Object.entries(LAWS)) {
-    const judged = STORY_LAWS[name] ? stepsOf(visit) : screens;
+    const judged = OUTAGE_LAWS[name] ? outagesOf(visit) : STORY_LAWS[name] ? stepsOf(visit) : screens;
     const result = judge(law, judged);
     applied[name] += result.applied;
     isBroken ||= result.violations.size > 0;

@@ -1,5 +1,7 @@
 // When each of the caption's claims is true. The keys are in static/js/views/stage/caption/claims.ts.
 
+import { amount } from "../../static/js/views/stage/model/amounts.ts";
+
 /** Fewer requests per second than this count as none. */
 export const RATE_MIN = 0.5;
 
@@ -8,6 +10,29 @@ export const isDown = ({ machines }, node) => machines[node]?.power !== "on" || 
 export const podsOf = ({ pods }, service) => pods.filter(({ services }) => services.includes(service));
 export const controllersOf = ({ pods }) => pods.filter(({ key }) => key.startsWith("ingress-nginx/"));
 export const responds = (truth, { key, node }) => Boolean(truth.running[key]) && !isDown(truth, node);
+
+export const isSilent = ({ machines }, name) => !machines[name].isHeard;
+export const isCalledBy = (truth, service, caller) =>
+  truth.calls.some(([pod, callee]) => callee === service && podsOf(truth, caller).some(({ key }) => key === pod));
+export const votersOf = ({ ballots }, node) => Object.keys(ballots).filter((name) => ballots[name].join() === `${ballots[node][0]},${node}`);
+export const countVoters = ({ ballots }) => Object.keys(ballots).length;
+export const majorityOf = (truth) => Math.floor(countVoters(truth) / 2) + 1;
+
+/** Yield whether a sentence is true. Its check has to read every parameter, so no number or name goes unchecked. */
+export function* judgeSentence(key, check, params = {}, screen) {
+  const unread = new Set(Object.keys(params));
+  const watched = new Proxy(params, { get: (_, name) => (unread.delete(name), params[name]) });
+  if (check) yield [key, Boolean(check(screen.truth, watched, screen))];
+  for (const name of unread) yield [`nothing checks the ${name} of ${key}`, false];
+}
+
+/** Whether an outage's count and duration are those since a moment when no request failed. */
+export function costs({ calm, actedAt, recoveries }, { n, ms }) {
+  const now = calm.at(-1);
+  if (n) return calm.some(({ failed, failingMs }) => Math.abs(now.failed - failed - n) <= 2 && Math.abs(now.failingMs - failingMs - ms) <= 1_000);
+  const ends = [...recoveries.map((second) => 1000 * second), ...actedAt];
+  return actedAt.some((start) => now.at <= start + 2_000 && ends.some((end) => Math.abs(end - start - ms) <= 2_000));
+}
 
 const routesTo = ({ routes }, names) => routes.filter(({ service }) => !names.length || names.includes(service));
 const livePods = (truth, service) => podsOf(truth, service).filter(({ deleted }) => !deleted);
@@ -18,6 +43,14 @@ const isOff = (truth, name) => truth.machines[name].power === "off";
 const countNotReady = (truth, names) => names.filter((name) => truth.notReady.includes(name)).length;
 const hasNoFailedPod = ({ pods }) => pods.every(({ phase, deleted }) => phase !== "Failed" || deleted);
 const cannotSave = ({ writes }) => !writes;
+const tagOf = (image) => image.split(":")[1] ?? "latest";
+const podCalled = ({ pods }, name) => pods.find(({ key }) => key.endsWith(`/${name}`));
+const staying = ({ pods }, names) => pods.filter(({ node, deleted }) => names.includes(node) && !deleted);
+const areLost = (truth, { names }) => names.every((name) => isSilent(truth, name));
+/** Whether a Service gets requests that fail, from customers or from another app. */
+const isFailed = (truth, name) =>
+  total(routesTo(truth, [name]), "failed") > 0 || (truth.dependencies.includes(name) && total(truth.routes, "failed") > 0);
+const hasErrors = (truth, { name }) => isFailed(truth, name);
 
 function wasEvicted({ pods }, name) {
   const there = pods.filter(({ node }) => node === name);
@@ -28,7 +61,8 @@ function wasEvicted({ pods }, name) {
 const arePending = (truth, { n }, { beat }) => Boolean(beat) || (n > 0 && n <= unplaced(truth).length);
 
 export const CLAIMS = {
-  "requests-fail": (truth, { n, names }) =>
+  "requests-fail": (truth, { n, names, needs }) =>
+    (!needs || !names.length || names.every((name) => isCalledBy(truth, needs, name)) || !truth.services.includes(needs)) &&
     Math.abs(n - (100 * total(routesTo(truth, names), "failed")) / total(routesTo(truth, names), "rps")) <= 1.5 &&
     names.every((name) => total(routesTo(truth, [name]), "failed") > 0),
   "requests-slow": (truth, { names }) => names.every((name) => total(routesTo(truth, [name]), "slow") >= RATE_MIN),
@@ -50,11 +84,21 @@ export const CLAIMS = {
   unlisted: (truth, { name }) => livePods(truth, name).some(({ key }) => truth.running[key]),
   overloaded: (truth, { name }) =>
     truth.dependencies.includes(name) || routesTo(truth, [name]).some(({ errors }) => errors.includes("overloaded")),
+  "no-service": ({ services }, { name }) => !services.includes(name),
+  stopping: hasErrors,
+  "not-listening": hasErrors,
+  cable: (truth, { name }) => truth.cables.length > 0 && isFailed(truth, name),
+  error: (truth, { name, cause }) => routesTo(truth, name ? [name] : []).some(({ errors }) => errors.includes(cause)) || truth.dependencies.includes(name),
+  "unknown-host": (truth, { name }) => podsOf(truth, name).some(({ key }) => truth.cannotCall.includes(key)),
+  // The tests of simulation/projection/problems check the words of each reason.
+  problem: (truth, { name, service, reason }) =>
+    Boolean(reason.key) && (Boolean(service) || name in truth.templates || truth.pods.some(({ key }) => key.includes(`/${name}`)) || !isUnharmed(truth)),
   off: (truth, { name }) => isOff(truth, name),
   booting: ({ machines }, { name }) => machines[name].power === "booting",
   cut: ({ machines }, { name }) => machines[name].power === "on" && !machines[name].isHeard,
   stopped: ({ machines }, { name, process }) => machines[name].stopped.includes(process),
-  "zone-off": (truth, { names }) => names.every((name) => isOff(truth, name)),
+  "zone-off": ({ machines }, { zone, names }) =>
+    names.every((name) => machines[name].zone === zone) && Object.values(machines).every((each) => each.zone !== zone || each.power === "off"),
   "workers-failed": ({ machines }, { names }) =>
     names.every((name) => !machines[name].isHeard) &&
     Object.entries(machines).every(([name, { power, stopped }]) => name.startsWith("cp-") || names.includes(name) || !(power === "off" || stopped.includes("kubelet"))),
@@ -62,7 +106,19 @@ export const CLAIMS = {
   "not-replaced": ({ pods }, { name, node }) => pods.some((pod) => pod.key.endsWith(`/${name}`) && pod.node === node && pod.deleted),
   starting: ({ pods, cannotCall, machines }) =>
     pods.some(({ key, node, ready, deleted }) => machines[node]?.power === "on" && !ready && !deleted && !cannotCall.includes(key)),
-  "new-version": ({ paused }, { name }) => !paused.includes(name),
+  "new-version": (truth, { name, old, version }) =>
+    !truth.paused.includes(name) && tagOf(truth.templates[name].image) === version && podsNamed(truth, name).some(({ image }) => tagOf(image) === old),
+  "rolling-out": ({ templates }, { name, old }) => !templates[name] || templates[name].old === old,
+  undo: ({ templates }, { command }) => templates[command.replace("kubectl rollout undo deployment/", "")]?.old > 0,
+  "rollout-stuck": ({ templates }, { name }) => templates[name].isStuck,
+  "running-in": (truth, { name, n }) => podsNamed(truth, name).filter(({ ready }) => ready).length === n,
+  "pods-ready": (truth, { name, n, all }) =>
+    truth.deployments[name] ? truth.deployments[name][0] === `${n}/${all}` : n < all && podsNamed(truth, name).filter(({ ready }) => ready).length === n,
+  "pod-status": (truth, { name, status }) => podCalled(truth, name)?.status === status,
+  "keeps-failing": (truth, { name, status }) => truth.pods.some((pod) => pod.key.includes(`/${name}`) && pod.status === status),
+  "no-owner": (truth, { name }) => podCalled(truth, name)?.deleted && !podCalled(truth, name).isOwned,
+  "pods-stay": (truth, { name }) => wasEvicted(truth, name),
+  uncordon: ({ cordoned }, { name }) => cordoned.includes(name),
   "rollout-paused": ({ paused }, { name }) => paused.includes(name),
   healthy: hasNoFailedPod,
   "not-ready": (truth, { name }) => truth.notReady.includes(name),
@@ -70,30 +126,45 @@ export const CLAIMS = {
   unnoticed: (truth, { names }) => countNotReady(truth, names) === 0,
   "partly-noticed": (truth, { names, n }) => countNotReady(truth, names) === n,
   "partly-evicted": (truth, { names, n }) => names.filter((name) => wasEvicted(truth, name)).length === n,
-  waits(truth, { names }, { scene }) {
-    const hurt = scene.caption.claims.find(({ key }) => key === "requests-fail")?.params.names ?? [];
+  waits(truth, { names, ms }, { scene }) {
+    const hurt = scene.caption.claims.flatMap(({ key, params }) => ({ "requests-fail": params?.names, "only-pod": [params?.app] })[key] ?? []);
     const victims = hurt.flatMap((name) => podsOf(truth, name)).filter(({ node }) => names.includes(node));
-    const isAwaited = !victims.length || truth.dependencies.length > 0 || victims.some(({ deleted }) => !deleted);
-    return truth.writes && isAwaited && countNotReady(truth, names) === names.length && !names.some((name) => wasEvicted(truth, name));
+    const isKnown = victims.length > 0 && !truth.dependencies.length;
+    const waits = (isKnown ? victims.filter(({ deleted }) => !deleted) : staying(truth, names)).map(({ tolerates }) => tolerates ?? Infinity);
+    const isWait = isKnown ? Math.min(...waits) === ms : waits.includes(ms);
+    return truth.writes && isWait && countNotReady(truth, names) === names.length && !names.some((name) => wasEvicted(truth, name));
   },
+  tolerated: (truth, { names }) => staying(truth, names).some(({ tolerates }) => tolerates === null),
+  deleted: ({ nodes, machines }, { names = Object.keys(machines) }) => names.some((name) => !nodes.includes(name)),
   unregistered: ({ nodes }, { name }) => !nodes.includes(name),
-  "too-many": ({ notReady }) => notReady.length > 2,
+  "too-many": (truth, params) => areLost(truth, params) && truth.notReady.length > 2,
   "no-controller": ({ controller, writes }) => !controller || !writes,
+  "nothing-replaces": (truth, params) => areLost(truth, params) && !truth.writes,
   "do-not-fit": arePending,
   pending: arePending,
-  "no-room": arePending,
+  "no-room": (truth, { n, amount: asked }, screen) =>
+    arePending(truth, { n }, screen) &&
+    (Boolean(screen.beat) || unplaced(truth).some(({ requests }) => ["cpu", "memory"].some((each) => amount(each, requests[each] ?? 0) === asked))),
   "app-pending": (truth, { name }) => livePods(truth, name).some(({ node }) => !node),
-  recovered: (truth) => isUnharmed(truth) && truth.routes.every(({ rps }) => rps),
+  recovered: (truth, params) => costs(truth, params) && isUnharmed(truth) && truth.routes.every(({ rps }) => rps),
   "plane-down": cannotSave,
-  "too-few-voters": cannotSave,
-  split: ({ writes, voters }, { quorum }) => !writes && voters < quorum,
+  "too-few-voters": (truth, { n, all }) =>
+    !truth.writes && all === countVoters(truth) && n === Object.keys(truth.ballots).filter((name) => truth.machines[name].power === "on").length,
+  split: (truth, { quorum }) => !truth.writes && truth.voters < quorum && quorum === majorityOf(truth),
+  requests: ({ ballots }, { names }, { beat }) => names.every((name) => ballots[name][0] >= beat.term - 1 && name in beat.votes),
+  replies: (truth, { quorum }) => quorum === majorityOf(truth),
+  won: (truth, { name, n, all }) => all === countVoters(truth) && majorityOf(truth) <= n && n <= votersOf(truth, name).length,
+  spare: ({ spare }, { n }) => spare === n,
   "cannot-save": cannotSave,
   "can-save": ({ writes }) => writes,
-  "power-on": (truth, { names }) => names.every((name) => isOff(truth, name)),
+  "power-on"(truth, { n, names }) {
+    const booting = Object.keys(truth.ballots).filter((name) => truth.machines[name].power === "booting");
+    return names.every((name) => isOff(truth, name)) && truth.voters + booting.length + n === majorityOf(truth);
+  },
   "power-on-worker": (truth, { name }) => isOff(truth, name),
-  "works-with": ({ writes, voters }, { n }) => writes && voters === n,
+  "works-with": (truth, { n, all }) => truth.writes && truth.voters === n && all === countVoters(truth),
   "pull-fails": (truth, { name, image }) => podsNamed(truth, name).some((pod) => pod.image === image && !truth.running[pod.key]),
-  "rolled-out": (truth, { name, version }) => podsNamed(truth, name).every(({ image }) => (image.split(":")[1] ?? "latest") === version),
+  "rolled-out": (truth, { name, version }) => podsNamed(truth, name).every(({ image }) => tagOf(image) === version),
   "no-apps": ({ pods, running }) => hasNoFailedPod({ pods }) && !pods.some(({ key, deleted }) => key.startsWith("default/") && running[key] && !deleted),
   "workers-run": (truth, { n, names }) =>
     new Set(names.flatMap((name) => podsNamed(truth, name)).map(({ key }) => truth.running[key])).size === n,

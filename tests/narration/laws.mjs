@@ -2,7 +2,7 @@
 
 import { isOverloaded } from "../../static/js/cluster/failures.ts";
 import { t } from "../../static/js/words.js";
-import { CLAIMS, RATE_MIN, controllersOf, isDown, podsOf, responds, total } from "./claims.mjs";
+import { CLAIMS, RATE_MIN, controllersOf, costs, isDown, judgeSentence, podsOf, responds, total } from "./claims.mjs";
 
 const FORECAST_SLACK_MS = 3_000;
 const NAMES_A_NODE = ["only-pod", "off", "booting", "cut", "stopped", "not-ready", "evicted", "workers-failed", "zone-off"];
@@ -29,7 +29,7 @@ export const LAWS = {
 
   "each sentence is true": {
     *check(screen) {
-      for (const { key, params } of screen.scene.caption.claims) if (CLAIMS[key]) yield [key, CLAIMS[key](screen.truth, params, screen)];
+      for (const { key, params } of screen.scene.caption.claims) yield* judgeSentence(key, CLAIMS[key], params, screen);
     },
     plant: corrupt("lost", () => ({ phase: "unnoticed" })),
   },
@@ -131,15 +131,13 @@ export const LAWS = {
         const expected = { replicas: ready, rollout: `${updated}/${ready.split("/")[1]}`, "phase-ghost": ready.split("/")[0] };
         for (const { term, text } of lines.flat()) if (expected[term]) yield [`${row.name}: ${text}`, numbersIn(text) === expected[term]];
       }
-      for (const { params: { name, n, all } } of claimsOf(scene, "pods-ready"))
-        if (deployments[name]) yield ["caption", deployments[name][0] === `${n}/${all}`];
     },
     plant: corrupt("workload", () => ({ updated: 0 })),
   },
 
   "the control plane survives the loss of its spare voters, and no more": {
     *check({ scene, truth }) {
-      for (const { params } of claimsOf(scene, "spare")) yield ["caption", params.n === truth.spare];
+      for (const { params } of claimsOf(scene, "spare")) yield ["caption", CLAIMS.spare(truth, params)];
       const isWeakened = truth.voters < Object.keys(truth.ballots).length;
       if (isWeakened) yield ["all is well", !claimsOf(scene, "recovered", "workers-run", "healthy").length];
     },
@@ -155,11 +153,8 @@ export const LAWS = {
   },
 
   "an outage costs every request that failed since a moment when none did": {
-    *check({ scene, truth: { calmTotals, calmSince }, readAt }) {
-      for (const { params: { n, ms } } of claimsOf(scene, "recovered")) {
-        const isWhole = calmTotals.slice(0, -1).some((before) => Math.abs(calmTotals.at(-1) - before - n) <= 2);
-        yield [`${n} requests`, isWhole || (!n && calmSince <= readAt - ms + 2_000)];
-      }
+    *check({ scene, truth }) {
+      for (const { params } of claimsOf(scene, "recovered")) yield [`${params.n} requests`, costs(truth, params)];
     },
     plant: corrupt("outage", ({ failed }) => ({ failed: Math.round(0.9 * failed) })),
   },

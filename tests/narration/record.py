@@ -8,14 +8,18 @@ from pathlib import Path
 import msgspec
 
 from clusterlab.runtime import pacer
+from simulation.lab.catalogs import REASONS
 from simulation.projection.frame import FrameFolder
 from simulation.trace.history import Playback
+from simulation.why.sentences import SENTENCES
 from simulation.why.story import describe_story
 from tests.narration import truth
 from tests.narration.stories import JournaledLab
 from tools.vendor import find_node
 
 TURN_MS = 100
+LEAD_MS = 1_500
+"""A command comes this long before the outage that it starts, at most."""
 TESTS = Path(__file__).parents[1]
 
 
@@ -30,6 +34,13 @@ def check(visits, *flags):
     return checker.returncode
 
 
+def _visible_part(reason):
+    """Return a sentence with only the parameters that its words show."""
+    template = (SENTENCES | REASONS).get(reason.key, "")
+    params = {name: value for name, value in reason.params.items() if f"{{{name}}}" in template}
+    return {"key": reason.key, "params": params}
+
+
 class Recording(JournaledLab):
     def __init__(self, visit):
         super().__init__(visit.start)
@@ -38,7 +49,7 @@ class Recording(JournaledLab):
         self.folder.subscribe(["problems"])
         self.frames, self.events, self.known = [], [], {}
         self.moves = self.version = None
-        self.calm_totals = []
+        self.stopwatch, self.actions = truth.Stopwatch(self.lab.world), []
         truth.watch_nodes(self.lab.world, self.events)
 
     def record(self):
@@ -47,28 +58,63 @@ class Recording(JournaledLab):
         for step, line in enumerate(self.visit.script):
             verb, *words = shlex.split(line)
             if verb != "watch":
-                self.play(line)
+                self._act(line)
                 continue
             for _ in range(round(float(words[0]) * 1000 / TURN_MS)):
                 self._turn(step)
             futures[step] = self.events + truth.future_events(self.lab)
         changed = re.findall(r"deploy/(\w+)", " ".join(self.visit.script))
         subjects = ["outage", "control-plane", *(f"Deployment/default/{e}" for e in changed[-1:])]
-        stories = [self._with_truth(steps) for each in subjects if (steps := self.story(each))]
+        stories = {each: self._with_truth(self.story(each)) for each in subjects}
         return self.visit._asdict() | {
             "frames": self.frames,
             "futures": futures,
             "stories": stories,
+            "actions": self.actions,
+            "rates": self.stopwatch.rates,
+            "outage": self._weigh_actions(),
         }
+
+    def _act(self, line):
+        journal, before = self.history.journal, truth.everything(self.lab)
+        known = len(journal)
+        self.play(line)
+        words = getattr(journal[-1].command, "argv", None) if journal[known:] else None
+        self.actions.append(
+            {
+                "at": self.lab.now,
+                "line": " ".join(words) if words else line,
+                "ids": [each.id for each in journal[known:]],
+                "before": before,
+            }
+        )
+
+    def _weigh_actions(self):
+        """Return the latest outage's failed requests, and how many of them would be left without each action."""
+        if not (outages := self.lab.world.outages.outages):
+            return None
+        start, end = outages[-1].start, outages[-1].end or self.lab.now
+
+        def count_without(ids):
+            journal = [each for each in self.history.journal if each.id not in ids]
+            playback = Playback(self.history._replace(journal=journal))
+            before = truth.failed_requests(playback.play_to(start, before_commands=True).world)
+            return truth.failed_requests(playback.play_to(end).world) - before
+
+        failed = count_without([])
+        during = (each for each in self.actions if failed and start - LEAD_MS <= each["at"] < end)
+        return {"failed": failed, "without": [[e["line"], count_without(e["ids"])] for e in during]}
 
     def _with_truth(self, steps):
         """Return the steps of Why?, each with what a separate replay finds at its moment."""
+        if not steps:
+            return []
         playback = Playback(self.history)
         before = truth.everything(playback.play_to(steps[0].cue.since, before_commands=True))
         return [
             {name: shown[name] for name in ("at", "since", "until", "level")}
             | {
-                "sentences": step.sentences,
+                "sentences": [_visible_part(each) for each in step.sentences],
                 "text": " ".join(shown["sentences"]),
                 "causes": [each["at"] for each in shown["evidence"]["chain"]],
                 "truth": truth.everything(playback.play_to(shown["at"])),
@@ -95,10 +141,8 @@ class Recording(JournaledLab):
         world, facts = self.lab.world, {}
         if self.moves != world.moves:
             self.moves, facts = world.moves, truth.reality(self.lab)
-            total = truth.failed_requests(world)
-            if not any(e["failed"] for e in facts["routes"]) and total not in self.calm_totals:
-                self.calm_totals = [*self.calm_totals, total]
-                facts |= {"calmTotals": self.calm_totals, "calmSince": world.now}
+            facts |= {"calm": self.stopwatch.calm, "recoveries": self.stopwatch.recoveries}
+            facts["actedAt"] = [each["at"] for each in self.actions]
             if self.version != (
                 version := (world.store.version, facts["writes"], facts["ballots"])
             ):

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.narration.record import check
-from tests.narration.visits import STARTS, parse_visit, random_visit
+from tests.narration.visits import STARTS, overlapping_visit, parse_visit, random_visit
 
 IMPATIENT = '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists","effect":"NoExecute","tolerationSeconds":20}]}}}}'
 SCRIPTS = [
@@ -36,6 +36,9 @@ SCRIPTS = [
     "default: kubectl delete service pay; watch 5",
     "five-control-plane-nodes: power-off zone/b; watch 25",
     "default: power-off cp-1; watch 40; power-on cp-1; watch 2; power-off worker-3; watch 10; cut cp-3; watch 2",
+    "default: kubectl set image deploy/web web=shop.local/web:1.5; watch 10",
+    "default: power-off worker-3; watch 15; power-off worker-2; watch 10",
+    "default: power-off worker-3; watch 15; kubectl taint node worker-3 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; watch 25",
 ]
 
 
@@ -48,6 +51,11 @@ def test_a_random_visit_to_each_small_starting_point_breaks_no_law():
 
 
 @pytest.mark.slow
+def test_overlapping_failures_in_each_shop_break_no_law():
+    assert check(map(overlapping_visit, range(5))) == 0
+
+
+@pytest.mark.slow
 def test_losing_a_zone_of_the_large_cluster_breaks_no_law():
     assert check([parse_visit("large: power-off zone/c; watch 60")]) == 0
 
@@ -55,3 +63,8 @@ def test_losing_a_zone_of_the_large_cluster_breaks_no_law():
 @pytest.mark.soak
 def test_many_random_visits_break_no_law():
     assert check(map(random_visit, range(1, 121))) == 0
+
+
+@pytest.mark.soak
+def test_many_overlapping_failures_break_no_law():
+    assert check(map(overlapping_visit, range(5, 85))) == 0

@@ -1,17 +1,21 @@
 """What's true in a lab, read from the engine's state and from kubectl. Nothing here uses the projection."""
 
-from itertools import combinations
+from itertools import combinations, pairwise
 
+from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules.pods import get_condition, is_ready
+from simulation.kube.scheduler.conversion import requests_of
 from simulation.lab import commands
 from simulation.scenarios.runner import Snapshot
 from simulation.terminal.terminal import run_read_only
 
 FUTURE_MS = 320_000
+PROBES = ("liveness", "readiness", "startup")
+FELT = 500
 _spare_voters = {}
 
 
@@ -22,6 +26,7 @@ def reality(lab):
     return {
         "routes": [
             {
+                "name": name,
                 "service": each.service.rpartition("/")[2],
                 "rps": each.rps,
                 "slow": each.rates.slow / 1000,
@@ -29,7 +34,7 @@ def reality(lab):
                 "errors": list(each.rates.failed),
                 "served": [pod for pod, rate in each.rates.pods if rate],
             }
-            for each in traffic.routes.values()
+            for name, each in traffic.routes.items()
         ],
         "running": {
             each.owner_name: machine.name
@@ -40,6 +45,7 @@ def reality(lab):
         "machines": {
             name: {
                 "power": each.power,
+                "zone": each.zone,
                 "stopped": sorted(each.stopped),
                 "isHeard": name in world.heartbeats.state.leases
                 and world.heartbeats.renewing(name),
@@ -52,6 +58,13 @@ def reality(lab):
         "dependencies": sorted(
             {link.service.rpartition("/")[2] for e in traffic.callers.values() for link in e.links}
         ),
+        "calls": sorted(
+            {
+                (each.pod, link.service.rpartition("/")[2], bool(link.error or link.cause))
+                for each in traffic.callers.values()
+                for link in each.links
+            }
+        ),
         "cannotCall": sorted({each.pod for each in traffic.callers.values() if each.errors}),
         "writes": world.has_quorum(),
         "voters": max(len(world.consensus.reachable_members(each)) for each in members),
@@ -59,6 +72,7 @@ def reality(lab):
         "controller": world.consensus.is_in_quorum(world.controller_manager())
         and world.controller_manager()
         in world.consensus.reachable_members(world.consensus.leader()),
+        "offices": {n: e.holder for n, e in world.leader_election.state.leases.items()},
         "ballots": {n: [e["term"], e["vote"]] for n, e in world.consensus.rows(world.now).items()},
     }
 
@@ -95,16 +109,43 @@ def records(world):
     return {
         "deployments": {name: columns[:2] for name, *columns in map(str.split, lines)},
         "paused": [each.metadata.name for each in world.store.list(Deployment) if each.spec.paused],
+        "templates": {
+            each.metadata.name: {
+                "image": each.spec.template.spec.containers[0].image,
+                "replicas": each.spec.replicas,
+                "old": each.status.replicas - each.status.updated_replicas,
+                "isStuck": any(
+                    e.reason == "ProgressDeadlineExceeded" for e in each.status.conditions
+                ),
+            }
+            for each in world.store.list(Deployment)
+        },
+        "services": [each.metadata.name for each in world.store.list(Service)],
+        "grace": world.settings.node_monitor_grace,
         "nodes": list(world.store.keys(Node)),
+        "cordoned": [e.metadata.name for e in world.store.list(Node) if e.spec.unschedulable],
         "notReady": _not_ready(world),
         "pods": [
             {
                 "key": f"{pod.metadata.namespace}/{pod.metadata.name}",
+                "uid": pod.metadata.uid,
                 "node": pod.spec.node_name,
                 "ready": is_ready(pod),
                 "deleted": pod.metadata.deletion_timestamp is not None,
                 "phase": pod.status.phase,
+                "status": pod_status(pod),
+                "exits": [
+                    ended.reason
+                    for each in pod.status.container_statuses
+                    if (ended := each.state.terminated or each.last_state.terminated)
+                ],
                 "image": pod.spec.containers[0].image,
+                "requests": dict(requests_of(pod)),
+                "probes": [
+                    kind for kind in PROBES if getattr(pod.spec.containers[0], f"{kind}_probe")
+                ],
+                "isOwned": bool(pod.metadata.owner_references),
+                "tolerates": _toleration_ms(pod),
                 "services": [
                     each.metadata.name
                     for each in services
@@ -115,6 +156,14 @@ def records(world):
             if not any(each.kind in ("DaemonSet", "Node") for each in pod.metadata.owner_references)
         ],
     }
+
+
+def _toleration_ms(pod):
+    """Return how long a pod stays on a silent node, or None if it stays forever."""
+    for each in pod.spec.tolerations:
+        if each.key in ("", "node.kubernetes.io/unreachable") and each.effect in ("", "NoExecute"):
+            return None if each.toleration_seconds is None else 1000 * each.toleration_seconds
+    return 0
 
 
 def _not_ready(world):
@@ -129,6 +178,35 @@ def failed_requests(world):
 
 def everything(lab):
     return {"failed": failed_requests(lab.world)} | reality(lab) | records(lab.world)
+
+
+class Stopwatch:
+    """Times the failing requests and the recoveries, without the lab's outage log."""
+
+    def __init__(self, world):
+        self.world, self.rates, self.recoveries = world, [[world.now, 0]], []
+        self.calm = [{"at": world.now, "failed": failed_requests(world), "failingMs": 0}]
+        """The totals whenever requests stopped failing."""
+        world.traffic_observers.append(self._note_traffic)
+        world.observers.append(self._note_change)
+
+    def failing_ms(self):
+        spans = pairwise([*self.rates, [self.world.now, 0]])
+        return sum(until - since for (since, rate), (until, _) in spans if rate)
+
+    def _note_traffic(self):
+        rates = [sum(e.rates.failed.values()) for e in self.world.traffic.state.routes.values()]
+        rate, was_failing = sum(e for e in rates if e >= FELT) / 1000, self.rates[-1][1]
+        if rate != was_failing:
+            self.rates.append([self.world.now, rate])
+        if was_failing and not rate:
+            totals = {"failed": failed_requests(self.world), "failingMs": self.failing_ms()}
+            self.calm = [*self.calm, {"at": self.world.now, **totals}]
+
+    def _note_change(self, change):
+        is_removal = change.kind == "Pod" and change.either.metadata.deletion_timestamp
+        if is_removal or change.kind in ("Deployment", "Node", "StatefulSet"):
+            self.recoveries = sorted({*self.recoveries, self.world.now // 1000})
 
 
 def watch_nodes(world, events):

@@ -1,10 +1,11 @@
 """Random visits. A visit is a starting point and a script, in which `watch N` lets N seconds pass on screen."""
 
 import random
+import re
 from functools import cache
 from typing import NamedTuple
 
-from simulation.kube.objects.workload import Deployment
+from simulation.kube.objects.workload import Deployment, StatefulSet
 from simulation.lab.genesis import Genesis
 from simulation.scenarios import catalogue
 from simulation.scenarios.player import CREATED_AT
@@ -13,6 +14,7 @@ from simulation.scenarios.runner import first_snapshot
 SMALL = [each for each in catalogue.names() if each not in (catalogue.LARGE, "servers")]
 STARTS = [*SMALL, *SMALL, *[catalogue.DEFAULT] * 8, catalogue.LARGE]
 """Seeds go through these in turn."""
+SHOPS = [catalogue.DEFAULT, "shop-v2", catalogue.DEFAULT, "shop-v2", "three-zones"]
 
 
 class Visit(NamedTuple):
@@ -51,6 +53,30 @@ def random_visit(seed):
     return Visit(f"seed {seed}", start, [*lines[:-1], "watch 45"])
 
 
+def overlapping_visit(seed):
+    """Return two or three failures that overlap, and then some of their repairs."""
+    rng, start = random.Random(f"overlap {seed}"), SHOPS[seed % len(SHOPS)]
+    lines, repairs = [], []
+    for _ in range(rng.randint(2, 3)):
+        menu = [e for e in _menu(rng, _world_of(start)) if e[2] not in repairs]
+        _, line, repair = rng.choices(menu, [weight for weight, *_ in menu])[0]
+        lines.append(line)
+        repairs += [rng.choice([repair, *_list_workarounds(line)])] if repair else []
+    lines += rng.sample(repairs, rng.randint(0, len(repairs)))
+    script = [each for line in lines for each in (line, f"watch {rng.choice((2, 5, 10, 20))}")]
+    return Visit(f"overlapping seed {seed}", start, [*script[:-1], f"watch {rng.choice((5, 45))}"])
+
+
+def _list_workarounds(line):
+    """Return what gets the pods of a lost worker back without repairing it."""
+    if not (found := re.fullmatch(r"(?:power-off|cut) (worker-\d+)", line)):
+        return []
+    taint = (
+        f"kubectl taint node {found[1]} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+    )
+    return [taint, f"kubectl delete node {found[1]}", "kubectl scale deploy/pay --replicas=2"]
+
+
 def _menu(rng, world):
     """Yield the weight, the line and the repair of each action."""
     worker, member = rng.choice(world.workers()), rng.choice(world.control_plane())
@@ -68,6 +94,15 @@ def _menu(rng, world):
     yield 0.5, f"{dns}0", f"{dns}2"
     yield 0.5, "kubectl create job once --image=busybox -- false", "kubectl delete job once"
     yield 0.5, "kubectl create quota few --hard=pods=9", "kubectl delete quota few"
+    if routes := [
+        (name, each.rps) for name, each in world.traffic.state.routes.items() if each.rps
+    ]:
+        route, rps = rng.choice(routes)
+        yield 1.5, f"load {3 * rps}/s http://{route}", f"load {rps}/s http://{route}"
+    for each in world.store.list(StatefulSet):
+        scale = f"kubectl scale sts/{each.metadata.name} --replicas="
+        yield 1.5, f"{scale}0", f"{scale}{each.spec.replicas}"
+        yield 1, f"delete-one {each.metadata.name}", ""
     apps = [each for each in world.store.list(Deployment) if each.metadata.namespace == "default"]
     if not apps:
         yield 6, "kubectl create deployment hello --image=nginx --replicas=3", ""
@@ -78,6 +113,8 @@ def _menu(rng, world):
     yield 2, f"{scale}{rng.choice((0, 2, 3, 5, 8, 14))}", f"{scale}{deployment.spec.replicas}"
     broken = f"kubectl set image deploy/{app} {container.name}={image}:broken"
     yield 2, broken, f"kubectl rollout undo deploy/{app}"
+    if container.image.endswith(":1.4"):
+        yield 1, f"kubectl set image deploy/{app} {container.name}={image}:1.5", ""
     yield 2, f"delete-one {app}", ""
     yield 0.5, f"kubectl rollout pause deploy/{app}", f"kubectl rollout resume deploy/{app}"
     yield 0.5, f"kubectl delete service {app}", ""

@@ -182,7 +182,9 @@ def _find_cause(cluster: FaultsCluster, route: str) -> int:
 
 def _add_action(cluster: FaultsCluster, outage: Outage, cause: int) -> None:
     chain = cluster.ledger.chain(cause)
-    if chain and chain[-1] not in outage.actions and len(outage.actions) < OUTAGE_STEPS_MAX:
+    # A pod that fails a probe traces that back to its own creation, which may be the lab's setup.
+    is_new = chain and chain[-1].reason.key != "lab-born" and chain[-1] not in outage.actions
+    if is_new and len(outage.actions) < OUTAGE_STEPS_MAX:
         outage.actions.append(chain[-1])
 
 

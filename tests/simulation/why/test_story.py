@@ -1,5 +1,8 @@
 """Which steps Why? has. tests/narration checks that each one is true."""
 
+import json
+import re
+
 import pytest
 
 from simulation.why.story import describe_story
@@ -7,6 +10,7 @@ from tests.narration.stories import JournaledLab
 
 WEB = "Deployment/default/web"
 AUTOSCALE = "kubectl autoscale deploy web --min=6 --max=9 --cpu-percent=65; wait 60"
+TAINT = "kubectl taint node worker-3 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
 WAITS = "listed-ready waited"
 
 
@@ -28,7 +32,7 @@ def headlines(steps):
         (
             "outage",
             "cut worker-3; wait 80; heal worker-3; wait 60",
-            f"network-cut {WAITS} repaired cost",
+            f"network-cut {WAITS} network-healed cost",
         ),
         (
             "outage",
@@ -53,13 +57,13 @@ def headlines(steps):
         (
             "control-plane",
             "power-off cp-1; power-off cp-2; wait 30; power-on cp-1; wait 60",
-            "machine-off voters restored",
+            "machine-off-several voters office-vacant restored",
         ),
         ("control-plane", "power-off cp-1; wait 30", "machine-off voters office-taken"),
         (
             "control-plane",
             "power-off cp-1; power-off cp-2; wait 30",
-            "machine-off voters pods-stay",
+            "machine-off-several voters office-vacant pods-stay",
         ),
         (
             WEB,
@@ -69,7 +73,7 @@ def headlines(steps):
         (
             WEB,
             "kubectl set image deploy/web web=shop.local/web:broken; wait 30",
-            "command rollout pod-scheduled image-pull-failed problem",
+            "command rollout pod-scheduled image-pull-failed rollout-waits",
         ),
         (
             WEB,
@@ -126,7 +130,128 @@ def test_a_command_that_changed_no_route_is_not_blamed():
     assert "delete ingress" in lab.story("outage")[0].sentences[0].params["command"]
 
 
-def test_a_worker_that_is_still_missing_comes_before_one_that_is_back():
-    steps = story_of("cut worker-3; wait 9; power-off worker-2; heal worker-3; wait 30")
+def text_of(script, about="outage", start="default"):
+    steps = describe_story(story_of(script, about, start), str)
+    return " ".join(sentence for each in steps for sentence in each["sentences"])
 
-    assert steps[0].sentences[0].params == {"node": "worker-2"}
+
+def patch_of(app, **container):
+    spec = {"spec": {"template": {"spec": {"containers": [{"name": app, **container}]}}}}
+    return f"kubectl patch deploy {app} -p '{json.dumps(spec)}'"
+
+
+@pytest.mark.parametrize(
+    ("start", "script", "phrases"),
+    [
+        (
+            "default",
+            "power-off worker-3; wait 60; power-off worker-2; wait 60",
+            ["worker-3 lost", "only pay pod", "worker-2 lost", "web lost 3 of its 6 pods"],
+        ),
+        (
+            "default",
+            "power-off worker-3; wait 20; power-on worker-3; wait 5; power-off worker-3; wait 430",
+            ["worker-3 lost", "powered on again", "worker-3 lost", "The wait ended", "were back"],
+        ),
+        (
+            "default",
+            "cut worker-3; wait 9; power-off worker-2; wait 1; heal worker-3; wait 30",
+            ["worker-3 lost its network", "worker-2 lost power", "None are failing now"],
+        ),
+        (
+            "default",
+            "kubectl drain worker-4 --force --ignore-daemonsets; wait 60",
+            ["drain worker-4", "ingress controller that didn’t respond", "never reached an app"],
+        ),
+        ("default", "remove-worker worker-3; wait 100", ["removed", "new pay pod", "were back"]),
+        (
+            "shop-v2",
+            "leak pay 900Mi; wait 60",
+            ["pay pod began to leak", "ran out of memory, and was killed", "were back"],
+        ),
+        (
+            "default",
+            "power-off worker-1; power-off worker-4; wait 100; add-worker; wait 400",
+            ["worker-1 and worker-4 lost power", "No ingress controller", "worker-5 was added"],
+        ),
+        ("default", "power-off zone/a; wait 60", ["Zone a", "Without cp-1 and cp-3", "no quorum"]),
+        (
+            "default",
+            "power-off worker-3; wait 9; power-off cp-1; power-off cp-2; wait 30; power-on cp-1; wait 30",
+            ["worker-3 lost", "no quorum", "in touch again", "still failing"],
+        ),
+        (
+            "default",
+            "kubectl scale deploy/pay --replicas=0; wait 20; cut worker-1; wait 20; "
+            "kubectl delete service cart; wait 20; power-off worker-2; wait 30",
+            ["deploy/pay", "worker-1 lost", "delete service cart", "One more failure"],
+        ),
+        (
+            "shop-v2",
+            "power-off worker-1; wait 400; power-on worker-1; wait 120",
+            ["db is a dependency of web", "StatefulSet", "powered on", "db had no second pod"],
+        ),
+        (
+            "shop-v2",
+            "kubectl scale sts db --replicas=0; wait 40; kubectl scale sts db --replicas=1; wait 60",
+            ["--replicas=0", "db is a dependency of web", "--replicas=1` helped", "were back"],
+        ),
+        (
+            "shop-v2",
+            "power-off worker-1; wait 60; kubectl delete pod db-0 --force; wait 30",
+            ["Then came `kubectl delete pod db-0", "no worker for a new db pod", "still failing"],
+        ),
+        (
+            "default",
+            f"power-off worker-3; wait 60; {TAINT}; wait 90",
+            [
+                f"`{TAINT}` helped. Kubernetes stopped waiting, and evicted pods from worker-3. After"
+            ],
+        ),
+        (
+            "default",
+            "load 900/s http://shop.local/; wait 30; kubectl scale deploy/web --replicas=10; wait 40",
+            ["410 to 900", "more requests than the web pods", "=10` helped", "too few pods"],
+        ),
+        (
+            "default",
+            f"{patch_of('pay', readinessProbe=None)}; wait 60",
+            ["replace the pay pods", "wasn’t listening", "ready before they can respond"],
+        ),
+    ],
+)
+def test_an_outage_is_told_with_its_causes_and_repairs_in_order(start, script, phrases):
+    assert re.search(".*".join(map(re.escape, phrases)), text_of(script, start=start))
+
+
+def test_a_command_that_did_nothing_for_the_app_is_not_credited():
+    script = "power-off worker-3; wait 60; kubectl scale deploy/web --replicas=7; kubectl cordon worker-3; wait 400"
+
+    assert "kubectl" not in text_of(script)
+
+
+def test_the_setup_of_a_lab_is_not_one_of_an_outages_actions():
+    lab = JournaledLab("shop-v2").play("power-off worker-1; wait 30")
+
+    assert [each.reason.key for each in lab.lab.world.outages.outages[-1].actions] == [
+        "machine-off"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("container", "phrase"),
+    [
+        ({"livenessProbe": {"httpGet": {"port": 81}}}, "The kubelet killed a container"),
+        ({"resources": {"limits": {"memory": "4Mi"}, "requests": {"memory": "4Mi"}}}, "ran out of"),
+        ({"command": ["true"]}, "finished"),
+    ],
+)
+def test_a_restart_is_told_with_what_ended_the_container(container, phrase):
+    assert phrase in text_of(f"{patch_of('pay', **container)}; wait 90", "Deployment/default/pay")
+
+
+def test_a_lost_quorum_names_every_missing_node_and_the_way_back():
+    text = text_of("power-off cp-2; wait 30; power-off cp-3; wait 30", "control-plane")
+
+    assert text.startswith("cp-3 lost power. The control plane was already missing cp-2.")
+    assert text.endswith("Power on 1 of these: cp-2 and cp-3.")

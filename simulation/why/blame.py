@@ -1,0 +1,145 @@
+"""Divides an outage's failed requests among the actions that caused them.
+
+Requests that fail on a lost worker belong to that worker's fault. Otherwise, a rise in failures belongs to the
+latest action that touched the app, and stays with it while the app recovers. So a repair isn't blamed for
+the time that it takes.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from itertools import groupby, pairwise
+from typing import NamedTuple
+
+from simulation.kernel.units import Instant
+from simulation.kube.faults.declaration import BAD, GOOD
+from simulation.kube.faults.lost_nodes import CUT
+from simulation.kube.faults.outages import PROXY_LAG
+from simulation.kube.network.traffic.failures import LOADS
+from simulation.kube.store.ledger import Entry
+from simulation.lab.notable_events import severity_of
+from simulation.machines.machine import BOOTING, OFF
+from simulation.why.survey import Harm, Span, Survey
+
+UNKNOWN = 0
+"""Stands for an action that the ledger doesn't have."""
+POWER, NETWORK, PROCESS = "power", "network", "process"
+FAMILIES = {
+    POWER: ("machine-", "zone-", "pool-"),
+    NETWORK: ("cable-", "way-", "network-", "incoming-", "outgoing-", "partition"),
+    PROCESS: ("process-",),
+}
+"""The starts of the keys of faults, and of the repairs that undo them."""
+FAMILY_OF_FAULT = {OFF: POWER, BOOTING: POWER, CUT: NETWORK}
+SHARED = ("Service/", "Ingress", "HTTPRoute/", "Gateway", "NetworkPolicy/", "ConfigMap/", "Secret/")
+"""A write to one of these kinds can break or fix an app that it doesn't name."""
+PASSING = ("pending", "unready", "unlisted", "stopping", "not-listening", "overloaded", "node")
+"""The causes that an app goes through on its way back from another."""
+
+Shares = dict[int, int]
+"""Failure rates, by the ID of the action that's to blame."""
+
+
+class Toll(NamedTuple):
+    """The requests that one action lost through one harm, in one span."""
+
+    at: Instant
+    until: Instant
+    harm: Harm
+    parts: int
+    """Millionths of a request."""
+
+
+def is_major(some: Iterable[Toll], whole: Iterable[Toll]) -> bool:
+    """Return whether some tolls are a tenth or more of the whole, which is when a story has to account for them."""
+    return 10 * sum(each.parts for each in some) >= sum(each.parts for each in whole) > 0
+
+
+def family_of(entry: Entry) -> str:
+    """Return what a fault or a repair acts on, or an empty string if it's neither."""
+    return next((name for name, keys in FAMILIES.items() if entry.reason.key.startswith(keys)), "")
+
+
+def find_fault(survey: Survey, at: Instant, node: str = "", family: str = "") -> int:
+    """Return the latest fault up to an instant, on any node and of any family unless they're given."""
+    for action in reversed(survey.actions):
+        kind = family_of(action) if severity_of(action.reason.key) == BAD else ""
+        is_match = kind and family in ("", kind) and action.at <= at
+        if is_match and (not node or node in survey.nodes_of(action)):
+            return action.id
+    return UNKNOWN
+
+
+def assign_blame(survey: Survey) -> dict[int, list[Toll]]:
+    """Return the tolls of each action that made requests fail, in the order of their first failures."""
+    tolls, shares = defaultdict[int, list[Toll]](list), dict[str, Shares]()
+    # A new fault takes over a node that was already lost, although no request fares differently.
+    starts = {each.at for each in survey.spans}
+    starts |= {each.at for each in survey.actions if each.at > survey.spans[0].at}
+    spans = [survey.span_at(at)._replace(at=at) for at in [*sorted(starts), survey.end + 1]]
+    for before, (span, following) in zip(spans[:1] + spans, pairwise(spans), strict=False):
+        inherited, shares = shares, {}
+        for route, harms in groupby(span.harms, key=lambda harm: harm.route):
+            shares[route] = defaultdict(int)
+            for harm in harms:
+                for action, rate in _divide(survey, harm, span, before, inherited).items():
+                    shares[route][action] += rate
+                    parts = rate * (following.at - span.at)
+                    tolls[action].append(Toll(span.at, following.at, harm, parts))
+    return dict(tolls)
+
+
+def _divide(
+    survey: Survey, harm: Harm, span: Span, before: Span, inherited: dict[str, Shares]
+) -> Shares:
+    old = inherited.get(harm.route, {})
+    families = {node: FAMILY_OF_FAULT.get(fault, PROCESS) for node, fault in harm.nodes.items()}
+    faults = {find_fault(survey, span.at, *each) for each in families.items()} - {UNKNOWN}
+    is_new_fault = not harm.is_overload and not faults <= old.keys()
+    if is_new_fault or _is_new_trouble(survey, harm, span, before):
+        old = {}
+    known, rate = sum(old.values()), sum(e.rate for e in span.harms if e.route == harm.route)
+    shares = {action: part * harm.rate // max(known, rate, 1) for action, part in old.items()}
+    if known < rate:
+        culprits = _find_culprits(survey, harm, span, before, faults)
+        more = (harm.rate - sum(shares.values())) // len(culprits)
+        shares |= {each: shares.get(each, 0) + more for each in sorted(culprits)}
+    return {action: part for action, part in shares.items() if part}
+
+
+def _is_new_trouble(survey: Survey, harm: Harm, span: Span, before: Span) -> bool:
+    """Return whether failing requests have a new reason, which is more than a moment in a recovery."""
+
+    def has_it(harms: list[Harm]) -> bool:
+        return any((e.cause, e.service) == (harm.cause, harm.service) for e in harms)
+
+    is_new = harm.cause not in PASSING and not has_it(before.harms)
+    return is_new and has_it(survey.span_at(span.at + PROXY_LAG).harms)
+
+
+def _find_culprits(
+    survey: Survey, harm: Harm, span: Span, before: Span, faults: set[int]
+) -> set[int]:
+    """Return the actions behind a rise in failures."""
+    is_busier = span.demand[harm.route] > before.demand.get(harm.route, 0)
+    if is_busier and harm.is_overload:
+        loads = (e for e in reversed(survey.actions) if e.reason.key in LOADS and e.at <= span.at)
+        return {next((e.id for e in loads if e.reason.params["route"] == harm.route), UNKNOWN)}
+    if not faults and harm.cause in ("cable", "ingress"):
+        faults = {find_fault(survey, span.at, family=NETWORK)} - {UNKNOWN}
+    # A lost worker may only hurt once a command has removed the pods that stood in for it.
+    since = span.at - PROXY_LAG if faults else 0
+    for number, action in reversed(survey.origins.items()):
+        entry = survey.ledger.entries[number]
+        if entry.at < since or number < max(faults, default=0):
+            break
+        if entry.at <= span.at and severity_of(action.reason.key) != GOOD:
+            is_load = entry.reason.key in LOADS and entry.reason.params["route"] == harm.route
+            is_shared = entry.subject.startswith(SHARED) and not (harm.is_overload or faults)
+            is_own = bool(harm.app or harm.service) and survey.is_about(
+                entry, harm.app, harm.service
+            )
+            if is_own or is_shared or (is_load and is_busier):
+                return faults if faults and family_of(action) else {*faults, action.id}
+    logged = [e for e in survey.outage.actions if e.at <= span.at] if survey.outage else []
+    known = [survey.origins[each.id].id for each in logged if each.id in survey.origins]
+    return faults or {max(known, default=UNKNOWN)}

@@ -1,0 +1,107 @@
+"""The last step of a story: what the outage cost or where things stand, and the weak spot."""
+
+from functools import partial
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import SECOND, Instant
+from simulation.kube.faults.outage_log import Outage
+from simulation.kube.network.traffic.failures import LOADS
+from simulation.projection.outages import PARTS
+from simulation.why.blame import find_fault
+from simulation.why.changes import BLOCKERS
+from simulation.why.harm import failing_services, find_problem, hurt_parts
+from simulation.why.steps import Cue, Line, Scene, say
+from simulation.why.survey import short_name
+from simulation.why.thread import Thread, find_worst
+
+GAPS = {"not-listening": "early-traffic", "stopping": "early-exit"}
+"""The weak spot behind the requests that a healthy rollout or a drain loses."""
+
+
+def create_cue(thread: Thread, start: Instant, left_out: int) -> Cue:
+    """Return the cue for the end of an outage, or for the present. `thread` is the story's main one."""
+    survey, outage = thread.survey, thread.survey.outage
+    is_over = outage is not None and outage.end == survey.end
+    latest = next(filter(thread.is_about_app, reversed(thread.effects)), thread.action)
+    rest = say("left-out" if left_out > 1 else "left-out-one", count=left_out) if left_out else None
+    if outage and is_over:
+        entry = thread.first("users-recover") or latest
+        tell = partial(_tell_cost, outage, survey.end - start, rest)
+        return Cue("recovered", survey.end, entry, tell, survey.end)
+    return Cue("now", survey.end, latest, partial(_tell_present, rest), survey.end)
+
+
+def _parts(scene: Scene) -> list[str]:
+    return [*scene.app_parts, "users", f"service/{short_name(scene.thread.service)}"]
+
+
+def _tell_present(rest: Reason | None, scene: Scene) -> Line | None:
+    thread, outage, problem = scene.thread, scene.survey.outage, find_problem(scene)
+    command = scene.kubectl("get pods -o wide")
+    if outage and failing_services(scene.tables):
+        harms = [e for e in scene.survey.span_at(scene.at).harms if e.service == thread.service]
+        is_overload = any(each.cause == "overloaded" for each in harms)
+        cause = say("overloaded", app=short_name(thread.service)) if is_overload else None
+        weakness = _find_weakness(thread)
+        details = [weakness, problem] if any(e.nodes for e in harms) else [problem, weakness]
+        light = [*_parts(scene), *hurt_parts(scene)]
+        return Line([say("still-failing"), rest, cause, *details], light, command)
+    is_waiting = any(each["unfit"] for each in scene.tables.get("pod", {}).values())
+    light = [*scene.app_parts, "queue"] if is_waiting else scene.app_parts
+    if outage and (count := scene.tables.get("outage", {}).get(str(outage.id), {}).get("failed")):
+        return Line([say("so-far", count=count), rest, problem], light, command)
+    workload = scene.tables.get("workload", {}).get(thread.app)
+    is_rollout = workload and workload["replicas"] > workload["updated"]
+    if workload and is_rollout and problem and thread.first("rollout-begins"):
+        waits = say(
+            "rollout-waits", app=scene.app, count=workload["replicas"] - workload["updated"]
+        )
+        undo = scene.kubectl(f"rollout undo deployment/{scene.app}")
+        status = scene.kubectl(f"rollout status deployment/{scene.app}")
+        return Line([waits, say("undo", command=undo)], light, status)
+    return Line([problem], light, command) if problem else None
+
+
+def _tell_cost(outage: Outage, time: int, rest: Reason | None, scene: Scene) -> Line:
+    count, routes = sum(outage.failed.values()) // PARTS, scene.tables.get("route", {})
+    command = scene.kubectl("get pods -o wide")
+    if not count:
+        was_tested = routes and scene.thread.first("pod-evicted")
+        sentences = [say("unharmed", time=time), say("spread") if was_tested else None]
+        return Line(sentences, _parts(scene), command)
+    key = "brief-cost" if 2 * outage.failing_for < time else "cost"
+    if not any(routes.get(name, {}).get("rps") for name in outage.failed):
+        key = "no-customers"
+    cost = say(key, time=time, count=count, seconds=max(1, outage.failing_for // SECOND))
+    if not outage.is_preventable:
+        return Line([cost, rest, say("not-the-app")], ["ingress"], command)
+    return Line(
+        [cost, rest, _find_weakness(scene.thread), find_problem(scene)], _parts(scene), command
+    )
+
+
+def _find_weakness(thread: Thread) -> Reason | None:
+    survey, app = thread.survey, short_name(thread.app)
+    tolls = [each for each in thread.tolls if each.harm.service == thread.service]
+    if not app or (harm := find_worst(tolls)) is None:
+        return None
+    nodes, hosts = list(harm.nodes), thread.hosts
+    if thread.action.reason.key in LOADS:
+        return say("no-headroom", app=app) if harm.is_overload else None
+    drained = thread.first("evicted-by-drain", "pod-evicted", where=thread.is_about_app)
+    if drained and not nodes:
+        nodes = [str(drained.reason.params["node"])]
+    elif nodes:
+        # The pods may have been lost in several failures, so count them before the first.
+        at = next(each.at for each in tolls if each.harm is harm)
+        faults = (survey.ledger.entries.get(find_fault(survey, at, each)) for each in nodes)
+        hosts = survey.hosts_before(thread.app, min((e.at for e in faults if e), default=at))
+    worst = max(tolls, key=lambda each: each.parts).harm.cause
+    blocker = thread.first(*BLOCKERS, where=thread.is_about_app)
+    if worst in GAPS and thread.first("rollout-", "evicted-by-drain") and not blocker:
+        return say(GAPS[worst], app=app)
+    lost = sum(host in nodes for host in hosts)
+    if len(hosts) == 1:
+        return say("no-second-pod", app=app) if lost else None
+    key = "none-left" if lost == len(hosts) else "too-few-left"
+    return say(key, app=app, lost=lost, total=len(hosts)) if lost else None

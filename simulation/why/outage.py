@@ -1,0 +1,139 @@
+"""The story of an outage: one thread for each of its main causes, woven with the quorum and the repairs."""
+
+from collections.abc import Iterator
+from functools import partial
+from itertools import chain
+
+from simulation.kernel.units import Instant
+from simulation.kube.faults.outages import PROXY_LAG
+from simulation.kube.network.traffic.failures import LOADS
+from simulation.kube.store.ledger import Entry
+from simulation.why import changes, control_plane, ending, workers
+from simulation.why.blame import (
+    SHARED,
+    UNKNOWN,
+    Toll,
+    assign_blame,
+    family_of,
+    find_fault,
+    is_major,
+)
+from simulation.why.limits import CAUSES_TOLD_MAX
+from simulation.why.steps import Cue, Line, Plot, Scene, say
+from simulation.why.survey import Survey, short_name
+from simulation.why.thread import Thread, find_worst
+
+ROUTINE = ("unnoticed", "waiting", "starting", "serving", "rollout", "scaling")
+"""The phases that are only told for a story's main thread."""
+GAINS = ("endpoints-listed", "kubelet-pod-ready", *LOADS)
+
+
+def list_cues(survey: Survey) -> Plot:
+    """Return the cues of the survey's outage, or none if its causes can't be shown."""
+    assert survey.outage is not None
+    tolls, entries = assign_blame(survey), survey.ledger.entries
+    whole = list(chain(*tolls.values()))
+    by_size = sorted(tolls, key=lambda each: -sum(toll.parts for toll in tolls[each]))
+    major = [each for each in by_size if is_major(tolls[each], whole)]
+    # The caption reports the requests that fail now, or else the workers that are still missing.
+    worst = find_worst([each for each in whole if each.until > survey.end])
+    now = [n for n in by_size if worst and worst.service in _list_failing(survey, tolls[n])]
+    losses = [find_fault(survey, survey.end, node) for node in survey.outage.nodes]
+    wanted = dict.fromkeys([*now[:1], *major[:1], *list(tolls)[:1], *major, *now, *losses])
+    told = [n for n in wanted if n != UNKNOWN and survey.can_show(entries[n])][:CAUSES_TOLD_MAX]
+    if not told:
+        return []
+    threads = [_create_thread(survey, entries[n], tolls.get(n, []), n in now[:1]) for n in told]
+    main = threads[0]
+    threads.sort(key=lambda each: each.action.id)
+    earlier = [each for each in tolls if tolls[each][0].at < threads[0].action.at]
+    return weave(threads, main, len({*major, *earlier}.difference(told)))
+
+
+def weave(threads: list[Thread], main: Thread, left_out: int) -> Plot:
+    """Return the cues of some threads, which are in the order of their actions, and the ending."""
+    plot: Plot = []
+    for thread in threads:
+        is_fault = family_of(thread.action)
+        cues = workers.list_cues(thread) if is_fault else changes.list_cues(thread, threads)
+        plot += [(thread, cue) for cue in cues if thread is main or cue.phase not in ROUTINE]
+    start = plot[0][1].since
+    if main.survey.outage:
+        plot += [(main, cue) for cue in control_plane.list_blockades(main.survey, start)]
+        plot += _list_fixes(threads)
+    # The quorum explains the slow reaction that follows, so it comes right after the fault that lost it.
+    in_order = sorted(
+        plot, key=lambda each: (each[1].since, each[1].phase in ("errors", "unnoticed"))
+    )
+    return [*in_order, (main, ending.create_cue(main, start, left_out))]
+
+
+def _list_failing(survey: Survey, tolls: list[Toll]) -> list[str]:
+    return [each.harm.service for each in tolls if each.until > survey.end]
+
+
+def _create_thread(survey: Survey, action: Entry, tolls: list[Toll], is_current: bool) -> Thread:
+    worst = find_worst([each for each in tolls if not is_current or each.until > survey.end])
+    # A lost worker's story follows the user's own pods, even if only its ingress controller hurt anyone.
+    if worst is None or (worst.nodes and not worst.service):
+        return Thread(survey, action, "", "", tolls)
+    return Thread(survey, action, worst.app, worst.service, tolls)
+
+
+def _list_fixes(threads: list[Thread]) -> Iterator[tuple[Thread, Cue]]:
+    """Yield the commands that helped a thread's app, or tried to. A fault's repair is part of its thread."""
+    survey, causes = threads[0].survey, {each.action.id for each in threads}
+    for action in survey.actions:
+        if action.id in causes or family_of(action):
+            continue
+        for thread in (each for each in threads if each.action.id < action.id):
+            own = [e for e in survey.effects[action.id] if thread.app and thread.is_about_app(e)]
+            if proof := _find_help(thread, action):
+                yield thread, Cue("fix", action.at, action, partial(_tell_fix, proof))
+                break
+            if any(each.reason.key in ("pod-scheduled", *changes.BLOCKERS) for each in own):
+                yield thread, Cue("attempt", action.at, action, partial(_tell_fix, None))
+                if blocker := next((e for e in own if e.reason.key in changes.BLOCKERS), None):
+                    yield thread, Cue("stuck", blocker.at, blocker, changes.tell_pod)
+                break
+
+
+def _find_help(thread: Thread, action: Entry) -> Entry | None:
+    """Return the effect through which an action ended a wait, or made fewer of a thread's requests fail."""
+    survey, routes = thread.survey, {each.harm.route for each in thread.tolls}
+
+    def rate_at(at: Instant) -> int:
+        return sum(each.rate for each in survey.span_at(at).harms if each.route in routes)
+
+    if action.reason.key == "worker-added":
+        placed = (e for e in survey.ledger.since(action.id) if e.reason.key == "pod-scheduled")
+        there = (e for e in placed if e.reason.params["node"] == action.reason.params["node"])
+        return next(filter(thread.is_about_app, there), None)
+    for effect in survey.effects[action.id]:
+        key, params = effect.reason.key, effect.reason.params
+        if workers.is_hastened(survey, effect) and params["node"] in thread.nodes:
+            return effect
+        is_gain = key in GAINS and (thread.is_about_app(effect) or params.get("route") in routes)
+        is_routing = effect.subject.startswith(SHARED)
+        if (is_gain or is_routing) and rate_at(effect.at + PROXY_LAG) < rate_at(action.at - 1):
+            return effect
+    return None
+
+
+def _tell_fix(proof: Entry | None, scene: Scene) -> Line:
+    effects = (each for each in scene.survey.effects[scene.entry.id] if each.at <= scene.at)
+    placed = (
+        e for e in effects if e.reason.key == "pod-scheduled" and scene.thread.is_about_app(e)
+    )
+    details = [
+        say(
+            "pod-scheduled",
+            app=short_name(scene.survey.apps[e.subject]),
+            node=e.reason.params["node"],
+        )
+        for e in placed
+    ]
+    if proof and proof.reason.key == "pod-evicted" and proof.at <= scene.at:
+        details = [say("hastened", node=proof.reason.params["node"])]
+    sentences = [changes.describe_action(scene, "helped" if proof else "then"), *details[:1]]
+    return Line(sentences, scene.app_parts, scene.kubectl("get pods -o wide"))

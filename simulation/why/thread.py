@@ -1,0 +1,49 @@
+"""A thread of a story: one action, its effects, and the app that suffered most from them."""
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+
+from simulation.kube.store.ledger import Entry
+from simulation.why.blame import Toll
+from simulation.why.survey import Harm, Survey, short_name
+
+
+class Thread:
+    """A story has one thread for each failure that it tells."""
+
+    def __init__(
+        self, survey: Survey, action: Entry, app: str, service: str, tolls: Sequence[Toll] = ()
+    ) -> None:
+        self.survey, self.action, self.tolls = survey, action, tolls
+        self.app, self.service = app, service
+        self.nodes, self.effects = survey.nodes_of(action), survey.effects[action.id][1:]
+        self.hosts = survey.hosts_before(app, action.at)
+        """The node of each of the app's ready pods, just before the action."""
+
+    @property
+    def dependents(self) -> list[str]:
+        """The names of the Services whose customers got errors because they need this thread's Service."""
+        harms = (each.harm for each in self.tolls if each.harm.service == self.service)
+        return sorted(
+            {short_name(e.called) for e in harms if e.service and e.called not in ("", e.service)}
+        )
+
+    def first(self, *keys: str, where: Callable[[Entry], bool] = lambda _: True) -> Entry | None:
+        """Return the earliest effect whose key starts with one of these."""
+        return next((e for e in self.effects if e.reason.key.startswith(keys) and where(e)), None)
+
+    def is_about_app(self, entry: Entry) -> bool:
+        """Return whether an entry is about the thread's app."""
+        return self.survey.is_about(entry, self.app, self.service)
+
+
+def find_worst(tolls: Sequence[Toll]) -> Harm | None:
+    """Return the widest harm to the Service that lost most requests. One at the Ingress comes last."""
+    totals = Counter[str]()
+    for each in tolls:
+        totals[each.harm.service] += each.parts
+    return max(
+        (each.harm for each in tolls),
+        key=lambda e: (bool(e.service), totals[e.service], len(e.nodes), bool(e.app), e.rate),
+        default=None,
+    )
