@@ -41,7 +41,7 @@ export function replacements(store: Tables, apps: string[]): Claim[] {
 }
 
 /** Report what's wrong with an app, although no customer notices. */
-export function trouble(store: Tables): Report | undefined {
+export function trouble(store: Tables, suggests: boolean): Report | undefined {
   const pod = appPods(store).find(
     ({ state, phase, status }) => state === "bad" && phase !== "Failed" && status !== "Running",
   );
@@ -50,7 +50,9 @@ export function trouble(store: Tables): Report | undefined {
     ({ level, object, symptom }) => level === "bad" && object.kind !== "Node" && symptom.params.status !== "Pending",
   );
   return (
-    (pod && failingPod(store, pod)) ?? pendingPods(store, queuedPods(store)) ?? (problem && problemReport(problem))
+    (pod && failingPod(store, pod, suggests)) ??
+    pendingPods(store, queuedPods(store)) ??
+    (problem && problemReport(problem))
   );
 }
 
@@ -87,14 +89,22 @@ export function pendingPods(store: Tables, queued: PodRow[]): Report | undefined
   return { ...report, happened: [claim("no-room", { n, amount: amount(resource, pod[resource]) })], next: [advice] };
 }
 
-export function failingPod(store: Tables, pod: PodRow): Report {
+export function failingPod(store: Tables, pod: PodRow, suggests = false): Report {
   const [workload, { app: name, image, status }] = [store.table("workload")[pod.workload], pod];
   const isRollout = workload && workload.replicas > workload.updated && workload.images.includes(image);
+  const flag = pod.ns === "default" ? "" : ` -n ${pod.ns}`;
+  const undo =
+    isRollout &&
+    suggests &&
+    claim("undo", { command: `kubectl rollout undo ${workload.kind.toLowerCase()}/${name}${flag}` });
   return {
     level: "warn",
     subject: { kind: "Pod", key: podKey(pod) },
     happened: [/Image/.test(status) ? claim("pull-fails", { name, image }) : claim("keeps-failing", { name, status })],
-    next: present(isRollout ? claim("old-pods-stay") : !store.table("lost")[pod.node] && claim("kubelet-retries")),
+    next: present(
+      isRollout ? claim("old-pods-stay") : !store.table("lost")[pod.node] && claim("kubelet-retries"),
+      undo,
+    ),
   };
 }
 

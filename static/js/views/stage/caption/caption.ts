@@ -42,7 +42,7 @@ function newsOf(store: Store, { foretells = true, mayAct = false, isLesson = fal
     workers.awaitedWorkers(store) ??
     workers.unregisteredWorker(store) ??
     (plane.wasLastActedOn(store) ? plane.weakened(store) : undefined) ??
-    apps.trouble(store) ??
+    apps.trouble(store, mayAct && !isLesson) ??
     workers.evictedWorkers(store) ??
     apps.change(store) ??
     slowRequests(store) ??

@@ -151,6 +151,7 @@ const SENTENCES = {
   "pull-fails": (params: Name & { image: string }) => t("{name} can’t download the image {image}.", params),
   "keeps-failing": (params: Name & { status: string }) => t("{name} keeps failing with {status}.", params),
   "old-pods-stay": () => t("The rollout is stuck, so the remaining old pods stay."),
+  undo: (params: { command: string }) => t("To go back, run {command}.", params),
   "kubelet-retries": () => t("The kubelet keeps retrying, with longer and longer pauses."),
   "rollout-stuck": (params: Name) => t("The rollout of {name} is stuck.", params),
   "rollout-paused": (params: Name) => t("The rollout of {name} is paused.", params),

@@ -92,7 +92,8 @@ function countsOf({ store, explains }: View, key: string, row: WorkloadRow, pods
   const old = isFrozen
     ? 0
     : listed.filter((pod) => !(explains && pod.state === "ghost") && !row.images.includes(pod.image)).length;
-  return { all, ready, stale, old, isFrozen };
+  const isBlocked = pods.some(({ image, state }) => state === "bad" && row.images.includes(image));
+  return { all, ready, stale, old, isFrozen, isBlocked };
 }
 
 function slotsOf({ wanted }: WorkloadRow, { all, ready, stale, old }: Counts): Workload["slots"] {
@@ -111,7 +112,7 @@ function slotsOf({ wanted }: WorkloadRow, { all, ready, stale, old }: Counts): W
 function statusOf(
   view: View,
   { wanted, updated, ready }: WorkloadRow,
-  { stale, old, isFrozen }: Counts,
+  { stale, old, isFrozen, isBlocked }: Counts,
 ): Span | undefined {
   const params = { ready: number(ready), wanted: number(wanted) };
   if (isFrozen)
@@ -119,7 +120,8 @@ function statusOf(
       ? undefined
       : { text: t("last seen: {count}", { count: `${params.ready}/${params.wanted}` }), term: "quorum" };
   if (stale) return { text: t("thinks {ready} ready", params), level: "warn", term: "phase-ghost" };
-  if (old && !has(view, "template"))
+  // kubectl counts a failing pod as updated, which reads like progress.
+  if (old && !isBlocked && !has(view, "template"))
     return {
       text: t("{fresh} of {wanted} updated", { ...params, fresh: number(updated) }),
       level: ready < wanted ? "warn" : "",
