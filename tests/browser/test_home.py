@@ -94,16 +94,18 @@ def test_one_click_breaks_the_home_cluster_and_leads_to_its_lab(visit: Visit) ->
     expect(page.locator("#home-cluster [data-node]")).to_have_count(4)
     # Opening a lab is what makes a visitor known.
     assert all("csrf" in cookie["name"] for cookie in page.context.cookies())
+    apps = page.locator("[data-node=worker-3] [data-phase] > b")
+    in_demo = apps.all_inner_texts()
 
     page.get_by_role("button", name="Power off worker-3").click()
 
-    expect(page.locator("#home-caption")).to_contain_text("The pods are back")
-    expect(page.locator("#home-cluster")).not_to_contain_text("report")
+    expect(page.locator("#home-caption")).to_contain_text("The shop has recovered")
     expect(
         page.locator('[data-node]:not([data-node=worker-3]) [data-name~="pod/pay"]')
     ).to_have_count(1)
     page.get_by_role("link", name="See why, step by step").click()
     expect(page.locator("[data-caption]")).to_contain_text("The only pay pod was there")
+    expect(apps).to_have_text(in_demo, use_inner_text=True)
 
 
 def test_leaving_the_home_page_during_its_outage_slows_the_lab_down(visit: Visit) -> None:

@@ -15,10 +15,9 @@ import { stageOf } from "./outage.ts";
 
 /**
  * A visitor knows no Kubernetes terms yet, and the page has a caption of its own. Lesson 7 asks how long
- * recovery takes and whether a bare pod comes back, so this shows no clock and no bare pod.
+ * recovery takes, so this shows no clock.
  */
 const SETUP: Setup = {
-  hidesBarePods: true,
   layers: [
     "workers",
     "customers",

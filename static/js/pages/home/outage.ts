@@ -27,7 +27,7 @@ export function stageOf(node: string, now: Tables): Stage {
   return {
     speed: 0,
     sentence: t(
-      "The pods are back, because each app says how many it needs, and Kubernetes replaces any that are missing.",
+      "The shop has recovered, because its apps say how many pods they need, and Kubernetes replaces the missing ones.",
     ),
   };
 }

@@ -115,7 +115,6 @@ export interface Setup {
   subject?: string;
   /** A lesson has larger badges and fewer asides, and names a stopped process only while it `explains`. */
   isLesson?: boolean;
-  hidesBarePods?: boolean;
   /** A large cluster's tiles take the workers' place. */
   isFleet?: boolean;
   /** More cards for the control plane. Only lessons load their code. */

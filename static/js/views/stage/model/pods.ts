@@ -116,8 +116,7 @@ function isInFocus({ setup: { apps = [] } }: View, pod: PodRow): boolean {
   return !apps.length || apps.includes(pod.app) || apps.includes(pod.labels.app);
 }
 
-export const isLeftOut = (view: View, pod: PodRow): boolean =>
-  (has(view, "alone", "basics") && !isInFocus(view, pod)) || (Boolean(view.setup.hidesBarePods) && !pod.owner);
+export const isLeftOut = (view: View, pod: PodRow): boolean => has(view, "alone", "basics") && !isInFocus(view, pod);
 
 /** Return a function that describes pods. It first finds what they have in common. */
 export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Block {
