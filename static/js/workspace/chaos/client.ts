@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { fetchWhenReady } from "../../core/fetch-when-ready.ts";
 import { t } from "../../words.js";
-import type { Recording } from "../replay/replay.ts";
+import type { Recording } from "../../core/frame-cursor.ts";
 import type { Audience, Report } from "./report.ts";
 
 /** Polling starts quickly, and adapts to how often results arrive. Someone else may start a test at any time. */
