@@ -11,9 +11,10 @@ from clusterlab.labs import views
 from clusterlab.labs.first_frame import first_frame
 from clusterlab.lessons.pages import stills
 from clusterlab.lessons.views import lessons, preview, project_download
+from clusterlab.loop import survival
+from clusterlab.loop import views as loop
 from clusterlab.manual.views import manual
 from clusterlab.monitoring.status_page import site_status
-from clusterlab.outages import views as outages
 from clusterlab.trace.views import trace
 
 urlpatterns = [
@@ -37,8 +38,9 @@ urlpatterns = [
     path("lab/<str:lab_id>/chaos", chaos.chaos_test, name="chaos-test"),
     path("lab/<str:lab_id>/chaos/<str:id>/<int:number>", chaos.recording, name="chaos-recording"),
     path("lab/<str:lab_id>/trace/<int:entry>/<int:at>", trace, name="trace"),
-    path("lab/<str:lab_id>/why", outages.why, name="why"),
-    path("lab/<str:lab_id>/rematch", outages.rematch, name="rematch"),
+    path("lab/<str:lab_id>/why", loop.why, name="why"),
+    path("lab/<str:lab_id>/rematch", loop.rematch, name="rematch"),
+    path("tasks/attempts/<str:id>/<int:number>/play", survival.play, name="attempt-play"),
     path("lab/<str:lab_id>/what-if", chaos.what_if, name="what-if"),
     path("lab/<str:lab_id>/shop.zip", project_download.download, name="project-download"),
     path("lab/<str:lab_id>/kubeconfig", kubeconfigs.create_kubeconfig, name="kubeconfig"),

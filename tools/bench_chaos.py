@@ -19,6 +19,10 @@ STUDENTS = 40
 PATIENCE_S = 600
 SAMPLES = 7
 LESSON = "/lesson/apply-a-manifest"
+LEVELS = {
+    "survive-any-node": "kubectl scale deployment web pay --replicas=2",
+    "survive-the-lunch-rush": "kubectl scale deployment web cart --replicas=4",
+}
 
 
 class Student:
@@ -90,15 +94,38 @@ class Student:
         return told - began, time.monotonic() - told
 
     def _wait_for(self, route: str, **body: str) -> Any:
-        url = self.visitor.site + self.path.replace("/chaos?", f"/{route}?")
-        headers = {"X-CSRFToken": self.visitor.token, "Content-Type": "application/json"}
-        request = Request(url, json.dumps(body | {"id": "1"}).encode(), headers)
-        began, wait_s = time.monotonic(), 0.1
-        while (response := self.visitor.opener.open(request)).status != 200:
-            assert time.monotonic() < began + PATIENCE_S, f"{route} didn't respond"
-            time.sleep(wait_s)
-            wait_s *= 1.3
-        return json.load(gzip.open(response) if response.headers["Content-Encoding"] else response)
+        return wait_for(self.visitor, self.path.replace("/chaos?", f"/{route}?"), body)
+
+
+def wait_for(visitor: Any, path: str, body: dict[str, str]) -> Any:
+    """Repeat a request as the page does, until a worker has its result."""
+    headers = {"X-CSRFToken": visitor.token, "Content-Type": "application/json"}
+    request = Request(visitor.site + path, json.dumps(body | {"id": "1"}).encode(), headers)
+    began, wait_s = time.monotonic(), 0.1
+    while (response := visitor.opener.open(request)).status != 200:
+        assert time.monotonic() < began + PATIENCE_S, f"{path} didn't respond"
+        time.sleep(wait_s)
+        wait_s *= 1.3
+    return json.load(gzip.open(response) if response.headers["Content-Encoding"] else response)
+
+
+def time_level_try(house: Any, task: str, line: str) -> float:
+    """Solve a survival level, and return the seconds until its try can start to play."""
+    from tests.support.server.running import Viewer, Visitor
+
+    visitor = Visitor(house.url(""))
+    page = visitor.post("/tasks/start", mode="practice", task=task).geturl()
+    while not (lab := json.load(visitor.opener.open(f"{page}/state"))["lab"]):
+        time.sleep(0.2)
+    viewer = Viewer(house, lab["id"], lab["ws"].partition("k=")[2])
+    viewer.until(lambda message: message["t"] == "snapshot")
+    type_line(viewer, line, PATIENCE_S)
+    began = time.monotonic()
+    assert (
+        wait_for(visitor, f"{page.removeprefix(visitor.site)}/play", {"do": "try"})["outcome"]
+        == "won"
+    )
+    return time.monotonic() - began
 
 
 class Learner:
@@ -173,6 +200,9 @@ def measure_chaos(row: Callable[..., Row]) -> Iterator[Row]:
         )
         yield row("Load all the steps of Why? in the default lab", story * 1_000, "ms", 300)
         yield row("Open a rematch in the default lab", rematch * 1_000, "ms", 1_000)
+        for number, (task, line) in enumerate(LEVELS.items(), 1):
+            seconds = median(time_level_try(house, task, line) for _ in range(3))
+            yield row(f"A try at survival level {number} starts to play", seconds, "s", 2)
         first, last = Student(house).test()
         yield row("Chaos test of the default shop: first result", first, "s", 1)
         yield row("Chaos test of the default shop: whole table", last, "s", 5)

@@ -17,6 +17,7 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks, describe_cost
+from clusterlab.content.tasks.level import is_level
 from clusterlab.content.tasks.schema import Task
 from clusterlab.lessons import solutions
 from clusterlab.practice import (
@@ -283,6 +284,16 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         "withheld": withheld,
         "attempts_note": attempts_note,
     }
+
+
+def is_on_stage(row: AttemptTask) -> bool:
+    """Return whether a task is a survival level in free practice. Assigned and timed work keeps its checks."""
+    attempt = row.attempt
+    return (
+        attempt.mode == PRACTICE
+        and is_level(row.task.definition)
+        and not coursework.hooks.find(attempt)
+    )
 
 
 def results_url(attempt: Attempt) -> str:

@@ -137,7 +137,8 @@ def _row(task: Task, best: tuple[int, int] | None) -> dict[str, Any]:
 
 def _history(person: Person, timed: Attempt | None) -> dict[str, Any]:
     mine = coursework.unassigned().filter(person=person)
-    untimed = mine.filter(finished_at=None, mode=PRACTICE)[: limits.RESUMABLE_SHOWN_MAX]
+    unsolved = mine.filter(finished_at=None, mode=PRACTICE, tasks__best_win__isnull=True)
+    untimed = unsolved[: limits.RESUMABLE_SHOWN_MAX]
     return {
         "running": [describe_running(each) for each in (timed, *untimed) if each],
         "topic_scores": [

@@ -1,5 +1,9 @@
-"""A learner's scores so far. Only finished attempts count, so the grades of a running exam stay hidden."""
+"""A learner's scores so far.
 
+Only finished attempts and the wins on a survival level's stage count, so the grades of a running exam stay hidden.
+"""
+
+import msgspec
 from django.db.models import F, QuerySet
 
 from clusterlab.accounts.models import Person
@@ -30,7 +34,9 @@ def best_scores(person: Person) -> dict[str, tuple[int, int]]:
         # Compare shares, because editing a task can change its points.
         if name not in best or (points or 0) * best[name][1] > best[name][0] * most:
             best[name] = (points or 0, most)
-    return best
+    return best | {
+        name: (most, most) for name, most in _won(person).values_list("name", "max_points")
+    }
 
 
 def winning_grades(person: Person, names: list[str]) -> dict[str, list[Grade]]:
@@ -41,7 +47,13 @@ def winning_grades(person: Person, names: list[str]) -> dict[str, list[Grade]]:
     ):
         if grade := row.grade:
             wins.setdefault(row.name, []).append(grade)
+    for name, win in _won(person).filter(name__in=names).values_list("name", "best_win"):
+        wins.setdefault(name, []).append(msgspec.convert(win, Grade))
     return wins
+
+
+def _won(person: Person) -> QuerySet[AttemptTask]:
+    return AttemptTask.objects.filter(attempt__person=person, best_win__isnull=False)
 
 
 def _graded(person: Person) -> QuerySet[AttemptTask]:

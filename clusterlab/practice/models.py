@@ -122,6 +122,8 @@ class AttemptTask(models.Model):
     """How many checks the learner has asked for while checks were limited."""
     checked_result = models.JSONField(null=True)
     """The grade from the last of those checks."""
+    best_win = models.JSONField(null=True)
+    """The cheapest passing grade among the tries on a survival level's stage. It counts without a finish."""
     is_regraded = models.BooleanField(default=False, db_default=False)
     """A regrade has changed the checks since the attempt started."""
     points = models.IntegerField(null=True)

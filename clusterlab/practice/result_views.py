@@ -89,9 +89,6 @@ def _render_results(request: HttpRequest, attempt: Attempt) -> HttpResponse:
             if (group := [each for each in tasks if each.topic == key])
         },
         "cards": cards,
-        "next_challenge": attempt.mode == PRACTICE
-        and not assigned
-        and _next_challenge(tasks[0].task),
         "has_missed": any(each["can_retry"] for each in missed),
         "expanded": ([each for each in missed if each["commands"]] or missed or cards)[0]["number"],
     }
@@ -150,13 +147,6 @@ def task_card(entry: AttemptTask, hides_causes: bool = False) -> dict[str, Any]:
         "lesson": lesson
         and {"name": lesson.name, "number": lesson.number, "title": lesson.words[language].title},
     }
-
-
-def _next_challenge(task: Task) -> str:
-    """Return the name of the survival challenge that follows a task, or ""."""
-    number = task.definition.survival
-    names = {each.definition.survival: name for name, each in listed_tasks().items()}
-    return names.get(number + 1, "") if number else ""
 
 
 def _solution_files(task: Task, solution: list[str]) -> list[tuple[str, str]]:

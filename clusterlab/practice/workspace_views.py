@@ -5,12 +5,16 @@ from django.shortcuts import redirect, render
 from django.utils.translation import get_language
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
+from msgspec.structs import asdict
 
 from clusterlab.content.tasks.check_text import describe_required
+from clusterlab.content.tasks.level import find_budget
+from clusterlab.content.tasks.schema import Task
 from clusterlab.content.tasks.survival import rules_of
 from clusterlab.lessons import solutions
 from clusterlab.practice import attempts, coursework
 from clusterlab.practice.models import EXAM, PRACTICE
+from simulation.kernel.records import Json
 
 
 @require_safe
@@ -27,7 +31,7 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
     # Practice lists all of its checks beside the task.
     required = [] if attempt.mode == PRACTICE else describe_required(task, language)
     assigned = coursework.hooks.find(attempt)
-    page = {
+    page: Json = {
         "url": request.path,
         "state": attempts.state(current, language),
         "task": {
@@ -46,5 +50,20 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
         },
     }
     template = "workspace_exam.html" if attempt.mode == EXAM else "workspace.html"
+    if attempts.is_on_stage(current):
+        template, page["level"] = "level.html", _describe_level(task, language)
+        page["task"]["has_chaos_test"] = False
     context = {"mode": attempt.mode, "page": page, "assigned": assigned}
     return render(request, f"practice/{template}", context)
+
+
+def _describe_level(task: Task, language: str) -> Json:
+    text, found = task.texts[language], find_budget(task.definition)
+    rules = (name for name, each in task.definition.checks.items() if not each.budget)
+    return {
+        "goal": text.summary,
+        "rules": [
+            text.checks[name].text[0] for name in rules if not task.definition.checks[name].survives
+        ],
+        "budget": found and asdict(found[1]),
+    }

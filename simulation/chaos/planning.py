@@ -1,7 +1,7 @@
 """Prepares a copy of a lab for a chaos test, and plans the test."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -38,8 +38,16 @@ TURNED_AWAY = {"certificate", "denied", "not-found", "redirects"}
 """Errors that only show that the test's made-up request isn't one that a real user would send."""
 
 
-def plan_test(snapshot: Snapshot, rules: Rules, budgets: int = 1) -> tuple[Snapshot, Plan]:
-    """Return the checkpoint that every failure starts from, and the plan. Raise TooMuchWork."""
+def plan_test(
+    snapshot: Snapshot,
+    rules: Rules,
+    budgets: int = 1,
+    on_started: Callable[[Runner], None] = lambda runner: None,
+) -> tuple[Snapshot, Plan]:
+    """Return the checkpoint that every failure starts from, and the plan. Raise TooMuchWork.
+
+    on_started: gets the copy once its pods have started, before the rules' `before` commands run.
+    """
     runner = open_copy(snapshot, budgets)
     lab, notes = runner.lab, list[Reason]()
     if lab.world.servers():
@@ -48,6 +56,7 @@ def plan_test(snapshot: Snapshot, rules: Rules, budgets: int = 1) -> tuple[Snaps
     _wait_until_started(runner, rules)
     if not lab.world.has_quorum():
         return snapshot, Plan([], [], [reason("no-quorum")])
+    on_started(runner)
     setup = [f"wait {(lab.now - begun) // SECOND}s", *rules.before]
     setup += ["wait 5s"] if rules.before else []
     try:

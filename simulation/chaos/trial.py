@@ -27,7 +27,7 @@ from simulation.kernel.units import MINUTE
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.pods import ready_since
 from simulation.lab.conditions.totals import PARTS, create_mark
-from simulation.scenarios.recording import Recording
+from simulation.scenarios.recording import Recorder, Recording
 from simulation.scenarios.runner import Runner, Snapshot, TooMuchWork
 from simulation.scenarios.script import ScriptError
 
@@ -53,12 +53,19 @@ def record_failure(
     start: Snapshot, failure: Failure, result: Result, topics: Collection[str] = ()
 ) -> Recording:
     """Play a failure again, and return what its lab showed. Raise TooMuchWork."""
+    return replay_failure(start, failure, result, topics).finish()
+
+
+def replay_failure(
+    start: Snapshot, failure: Failure, result: Result, topics: Collection[str] = ()
+) -> Recorder:
+    """Play a failure again, and return the recorder that followed it. Raise TooMuchWork."""
     runner = open_copy(start)
     # An outage can be shorter than the time between two frames.
     starts = {each.start for cell in result.cells.values() for each in cell.outages[:5]}
     recorder = runner.record(topics, [runner.lab.now + each for each in starts])
     runner.run(list(failure.commands))
-    return recorder.finish()
+    return recorder
 
 
 def count_budgets(apps: int) -> int:

@@ -17,8 +17,8 @@ from simulation.kernel.records import Record
 from simulation.kube.faults.repeats import Repeat
 from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.world import World
-from simulation.rematch.attempt import Attempt
 from simulation.rematch.strikes import list_targets, strike
+from simulation.rematch.trial import Trial
 from simulation.scenarios.runner import Snapshot
 
 WON, BETTER, SAME, WORSE, STUCK = "won", "better", "same", "worse", "stuck"
@@ -37,7 +37,7 @@ class Match(Record):
     """A failure to repeat, and how the unchanged lab does in it."""
 
     repeat: Repeat
-    first: Attempt
+    first: Trial
     traffic: dict[str, int]
     cost: Cost
     weak_apps: list[App]
@@ -48,7 +48,7 @@ class Verdict(NamedTuple):
     """How a try went."""
 
     outcome: str
-    attempt: Attempt
+    trial: Trial
     cost: Cost
     start: Snapshot
     """The settled lab that the failure was played on."""
@@ -71,7 +71,7 @@ def set_up(before: Snapshot, repeats: list[Repeat]) -> Match:
     # A try faces the worst place, so the unchanged lab has to as well.
     if others := [e for e in list_targets(world, repeat, weak_apps) if e != repeat.target]:
         other = _worst_of(before, first.apps, (strike(repeat, each) for each in others))
-        first = other if _compare(first, other) == WORSE else first
+        first = other if compare(first.lost, other) == WORSE else first
     traffic = {name: each.rps for name, each in world.traffic.state.routes.items()}
     return Match(repeat, first, traffic, _measure_cost(world), weak_apps)
 
@@ -89,8 +89,8 @@ def judge(match: Match, changed: Snapshot) -> Verdict:
             _require_working(each, apps)
     start = Snapshot.temporary(runner.lab)
     failures = (strike(match.repeat, e) for e in list_targets(world, match.repeat, match.weak_apps))
-    attempt = _worst_of(start, apps, failures)
-    return Verdict(_compare(match.first, attempt), attempt, _measure_cost(world), start)
+    trial = _worst_of(start, apps, failures)
+    return Verdict(compare(match.first.lost, trial), trial, _measure_cost(world), start)
 
 
 def _require_working(before: App, apps: list[App]) -> None:
@@ -107,24 +107,25 @@ def _find_apps(world: World) -> list[App]:
     )
 
 
-def _worst_of(start: Snapshot, apps: list[App], failures: Iterable[Failure]) -> Attempt:
-    attempts = []
+def _worst_of(start: Snapshot, apps: list[App], failures: Iterable[Failure]) -> Trial:
+    trials = []
     for failure in failures:
         result = run_failure(start, apps, failure)
         if why := result.why_not_tested:
             raise Refused(why.key, **why.params)
-        attempts.append(Attempt(apps, failure, result))
-    return max(attempts, key=lambda each: (each.is_stuck, each.lost, -each.lost_to_cluster))
+        trials.append(Trial(apps, failure, result))
+    return max(trials, key=lambda each: (each.is_stuck, each.lost, -each.lost_to_cluster))
 
 
-def _compare(first: Attempt, second: Attempt) -> str:
-    if second.is_stuck:
+def compare(lost_before: int, trial: Trial) -> str:
+    """Return how a trial went, beside an earlier one that lost some requests."""
+    if trial.is_stuck:
         return STUCK
-    if not second.lost:
+    if not trial.lost:
         return WON
-    if 100 * abs(second.lost - first.lost) <= LUCK_PERCENT * first.lost:
+    if 100 * abs(trial.lost - lost_before) <= LUCK_PERCENT * lost_before:
         return SAME
-    return BETTER if second.lost < first.lost else WORSE
+    return BETTER if trial.lost < lost_before else WORSE
 
 
 def _measure_cost(world: World) -> Cost:

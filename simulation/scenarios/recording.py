@@ -5,6 +5,7 @@ from collections.abc import Collection
 import msgspec
 
 from simulation.kernel.units import SECOND, Instant
+from simulation.lab.commands.base import CommandRecord
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.script import is_wait
@@ -21,12 +22,22 @@ class Recording(msgspec.Struct):
     """Each frame's time, and its delta as JSON. The first delta starts from empty tables."""
     commands: list[tuple[Instant, str]] = []
 
+    def without(self, tables: Collection[str]) -> "Recording":
+        """Return a copy that leaves out some tables."""
+        deltas = ((at, msgspec.json.decode(delta)) for at, delta in self.frames)
+        kept = ((at, [row for row in delta if row[0] not in tables]) for at, delta in deltas)
+        return Recording(
+            [(at, msgspec.Raw(msgspec.json.encode(e))) for at, e in kept], self.commands
+        )
+
 
 class Recorder:
     """Collects a lab's frames. Whoever advances the lab calls `take_frame` at the instant `due`."""
 
     def __init__(self, lab: Lab, topics: Collection[str], moments: Collection[Instant]) -> None:
         """Each of the `moments` gets its own frame."""
+        self.journal: list[tuple[Instant, CommandRecord, str, str]] = []
+        """What the lab was sent, with each command's ID and actor."""
         self._moments = moments
         self._lab, self._folder = lab, FrameFolder(lab)
         self._folder.subscribe(topics)

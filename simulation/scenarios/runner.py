@@ -10,10 +10,11 @@ import msgspec
 from simulation.kernel.meter import Meter, TooMuchWork
 from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
 from simulation.kubectl.session import DONE
+from simulation.lab.commands.base import CommandRecord
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.genesis import Genesis
-from simulation.lab.lab import Lab, Progress
+from simulation.lab.lab import Applied, Lab, Progress, RefusedCommand
 from simulation.scenarios.player import Player
 from simulation.scenarios.recording import Recorder
 from simulation.scenarios.script import Script, parse_script
@@ -29,6 +30,11 @@ class _MeteredLab(Lab):
     meter: Meter | None
     """Limits the work in apps and commands, of which a single event can do a lot."""
     recorder: Recorder | None = None
+
+    def submit(self, command: CommandRecord, id: str, actor: str) -> Applied | RefusedCommand:
+        if self.recorder:
+            self.recorder.journal.append((self.now, command, id, actor))
+        return super().submit(command, id, actor)
 
     def advance(
         self,

@@ -158,6 +158,8 @@ SENTENCES = {
     "why-costs-pods": "Your fix costs {count} more pods and {cores} CPU.",
     "why-costs": "Your fix changes the pods by {pods}, and the CPU by {cores}.",
     "why-costs-nothing": "Your fix needs no extra pods on a normal day.",
+    "why-level-reset": "This challenge was reset during the test. Reload the page, and try again.",
+    "why-demand": "{app} got {rps} requests a second, and each pod can serve {each}.",
     "why-minutes": "{minutes} min",
     "why-and": "{a} and {b}",
     "why-many-nodes": "{count} nodes",

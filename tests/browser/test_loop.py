@@ -51,7 +51,7 @@ def test_a_visitor_sees_why_prevents_the_outage_and_starts_a_challenge(visit, wi
     assert visitor.axe_violations() == []
 
     press(visitor, "Next challenge")
-    expect(page.locator("main")).to_contain_text("Survive any one node")
+    expect(page.locator("h1")).to_contain_text("Survive any one node")
     assert visitor.errors == []
 
 

@@ -1,18 +1,109 @@
-"""Browser test of a survival challenge."""
+"""Survival challenges: on the stage in Practice, and with their checklist as homework."""
+
+import re
 
 import pytest
 from playwright.sync_api import expect
 
+from tests.support.browser import course_pages
 from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
+WORDS_MAX = 130
 
 
-def test_a_learner_watches_a_failure_fixes_it_and_matches_the_best_cost(visit: Visit) -> None:
-    visitor = visit(bypass_csp=True)
+def press(visitor, *names):
+    for name in names:
+        visitor.page.get_by_role("button", name=name, exact=True).click()
+
+
+def read(visitor, text, place="[data-caption]"):
     page = visitor.page
-    page.goto(f"{visitor.site.url}/tasks")
+    expect(page.locator(place)).to_contain_text(text)
+    shown = " ".join(page.locator("header.top, main").all_inner_texts())
+    assert len(re.findall(r"\S*\w\S*", shown)) <= WORDS_MAX, shown
+
+
+def see_worker(visitor, name):
+    expect(visitor.page.locator(f"#scene [data-node={name}]")).to_be_in_viewport(ratio=0.9)
+
+
+@pytest.mark.parametrize(("width", "height"), [(1366, 650), (390, 664)])
+def test_a_visitor_goes_from_the_home_page_through_two_levels_without_typing(visit, width, height):
+    visitor = visit(width=width, height=height, bypass_csp=True)
+    page = visitor.page
+    page.goto(visitor.site.url)
+    page.locator("main").get_by_role("link", name="Survival challenges").click()
     page.get_by_role("button", name="Survive any one node").click()
+    read(visitor, re.compile(r"worker-2 loses power: [\d,]+ requests fail"))
+    see_worker(visitor, "worker-2")
+    expect(page.get_by_role("button", name="Scale pay up")).to_have_count(0)
+    assert visitor.axe_violations() == []
+
+    press(visitor, "Why?")
+    read(visitor, "worker-2 lost power")
+    press(visitor, "Close")
+    read(visitor, "Keep web and pay online")
+    expect(page.locator("#scene [data-power]")).to_have_count(0)
+    press(visitor, "Scale pay up")
+    read(visitor, "1.5 of 1.25 cores", "#budget")
+    press(visitor, "Break it again")
+    read(visitor, "It survived, but it’s over budget.")
+    press(visitor, "Try again", "Scale web down", "Scale web down")
+    read(visitor, "1 of 1.25 cores", "#budget")
+    press(visitor, "Break it again")
+    read(visitor, "You matched the best known cost!")
+    expect(page.locator("#loop")).to_contain_text(re.compile(r"7,\d{3} failed.*0 failed"))
+    assert visitor.axe_violations() == []
+
+    press(visitor, "Next challenge")
+    read(visitor, "web got 180 requests a second, and each pod can serve 65.")
+    press(visitor, "Try to prevent it", "Rules")
+    read(visitor, "cart gets 100", "#rules")
+    press(visitor, "Rules", "Scale web up", "Break it again")
+    read(visitor, "Better, but cart still lost requests.")
+    expect(page.locator("#trials [data-survived=false]")).to_have_count(2)
+    press(visitor, "Try again", "Hint")
+    read(visitor, "why do requests fail?", "#hints")
+    page.reload()
+    press(visitor, "Scale cart up", "Break it again")
+    read(visitor, "no request failed")
+    expect(page.locator("#loop")).to_contain_text("Before")
+    page.goto(f"{visitor.site.url}/tasks")
+    expect(page.locator("#survival .solved")).to_have_count(2)
+    assert visitor.errors == []
+
+
+def test_a_test_holds_up_no_input_and_its_late_result_leaves_the_picture_alone(visit: Visit):
+    visitor = visit()
+    page = visitor.page
+    page.goto(visitor.submit("/tasks/start", mode="practice", task="survive-any-node"))
+    press(visitor, "Try to prevent it")
+    page.route("**/play", lambda route: route.fulfill(status=202, json={"place": 3}))
+
+    press(visitor, "Break it again")
+    expect(page.locator("[data-rematch]")).to_have_text("Number 3 in the queue…")
+    press(visitor, "Scale pay up")
+    read(visitor, "1.5 of 1.25 cores", "#budget")
+    page.unroute("**/play")
+
+    expect(page.locator("#notice")).to_contain_text("You did something else during the test")
+    expect(page.locator("#loop")).to_have_count(0)
+
+
+def test_homework_has_a_checklist_and_the_chaos_test(visit: Visit) -> None:
+    instructor, visitor = visit(bypass_csp=True), visit(bypass_csp=True)
+    instructor.submit_sign_in()
+    instructor.page.goto(instructor.submit("/teach/courses", title="Survival", time_zone="UTC"))
+    link, *_ = course_pages.import_roster(instructor)
+    instructor.page.goto(re.sub(r"/people.*", "/assignments/new", instructor.page.url))
+    instructor.page.locator("[name=kind][value=tasks]").check()
+    instructor.page.locator("[name=purpose][value=practice]").check()
+    course_pages.assign(instructor.page, "tasks", "survive-any-node", {"Title": "Week 1"})
+    course_pages.sign_in(visitor, link)
+    course_pages.open_assignment(visitor, "Week 1")
+    page = visitor.page
+    page.get_by_role("button", name="Start").click()
     task, chaos = page.locator("#task"), page.locator("#chaos")
     expect(task).to_contain_text("Your CPU: 1250m · Budget: 1250m · Best known: 1000m")
     expect(task).not_to_contain_text("The only pay pod")
@@ -60,26 +151,3 @@ def test_a_learner_watches_a_failure_fixes_it_and_matches_the_best_cost(visit: V
     page.get_by_role("button", name="Scale pay up").click()
     task.get_by_role("button", name="Finish").click()
     expect(page.locator("ol.listing")).to_contain_text("kubectl scale deployment/pay --replicas=2")
-
-    page.get_by_role("button", name="Next challenge").click()
-    expect(page.locator("#task-title")).to_have_text("Survive the lunch rush")
-
-
-def test_a_phone_solves_the_first_level_by_touch_and_sees_the_win(visit: Visit) -> None:
-    visitor = visit(width=390, height=664, has_touch=True, is_mobile=True)
-    page = visitor.page
-    page.goto(f"{visitor.site.url}/tasks")
-    page.get_by_role("button", name="Survive any one node").tap()
-    expect(page.locator("#task")).to_contain_text("Your CPU: 1250m")
-    buttons = [page.get_by_role("button", name=f"Scale {each}") for each in ("pay up", "web down")]
-    for button in buttons:
-        expect(button).to_be_in_viewport()
-    # A stage that is a scrolling box of its own swallows the swipes that should scroll the picture.
-    expect(page.locator("#scene")).to_have_css("overflow-y", "visible")
-
-    for _ in range(10):
-        page.get_by_role("separator", name="Resize the panels").press("ArrowDown")
-    for button in buttons:
-        button.tap()
-
-    expect(page.get_by_role("button", name="Finish")).to_be_in_viewport(ratio=0.9)

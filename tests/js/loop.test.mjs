@@ -8,7 +8,7 @@ const { InputQueue } = await import("../../static/js/core/input-queue.ts");
 const { Loop } = await import("../../static/js/workspace/loop/loop.ts");
 
 /** Press Why? on a caption, with the server's response, and return what the page did. */
-async function pressWhy(context, caption, response, view) {
+async function pressWhy(context, caption, response, view, meanwhile = () => {}) {
   const done = [];
   fakeBrowser(context);
   const notice = Object.defineProperty({}, "textContent", { set(text) { if (text) done.push(text); } });
@@ -22,6 +22,7 @@ async function pressWhy(context, caption, response, view) {
   const wait = context.mock.method(loop, "wait");
 
   loop.actionsFor(caption)[0].onClick();
+  meanwhile(lab.inputs);
   await wait.mock.calls[0].result;
 
   assert.equal(loop.narrator, null);
@@ -45,4 +46,12 @@ test("Why? reports a refusal, and still opens the chain of causes", async (conte
   const done = await pressWhy(context, { about: "outage" }, { error: "Too busy." });
 
   assert.deepEqual(done, ["asks about outage", "Too busy.", "opens the causes"]);
+});
+
+test("a late answer to Why? leaves the picture alone", async (context) => {
+  const steps = [{ at: 0, delta: [], sentences: ["It broke."] }];
+
+  const done = await pressWhy(context, { about: "outage" }, { steps }, undefined, (inputs) => inputs.add(() => {}));
+
+  assert.deepEqual(done, ["asks about outage"]);
 });

@@ -7,8 +7,8 @@ from django.utils.translation import gettext, gettext_noop, override, pgettext
 
 from clusterlab.content.tasks.causes import UNEXPLAINED
 from clusterlab.content.tasks.grader import CheckResult, Grade
+from clusterlab.content.tasks.level import cost_of, find_budget
 from clusterlab.content.tasks.schema import (
-    COST,
     CPU,
     MISPLACED,
     MISSING,
@@ -87,12 +87,10 @@ def _describe_shared(task: Task, name: str, result: CheckResult, language: str) 
 
 def describe_cost(task: Task, grade: Grade | None) -> dict[str, str] | None:
     """Compare the learner's cost with the task's first budget, if it has one."""
-    for name, check in task.definition.checks.items():
-        if check.budget:
-            cost = grade.checks[name].values.get(COST) if grade and name in grade.checks else None
-            has_passed = grade is not None and grade.points == task.points
-            return describe_budget(check.budget, int(cost) if cost else None, has_passed)
-    return None
+    if (found := find_budget(task.definition)) is None:
+        return None
+    cost = cost_of(task.definition, grade) if grade else None
+    return describe_budget(found[1], cost, grade is not None and grade.points == task.points)
 
 
 def describe_budget(budget: Budget, cost: int | None, has_passed: bool) -> dict[str, str]:

@@ -73,17 +73,19 @@ def grade(
     recordings: dict[str, Recording] | None = None,
     on_played: Callable[[str, Runner], None] = lambda name, sandbox: None,
     on_graded: Callable[[str, CheckResult], None] = lambda name, result: None,
+    survival: Survival | None = None,
 ) -> Grade:
     """Grade the learner's lab. `start` is the lab as the task opened. `progress` is called before each check.
 
     `recordings` receives what happened during each check, up to the first one that fails.
     `on_played` may read a check's lab once its commands have run, and `on_graded` gets each check's result.
+    A caller that wants the chaos test's trials passes its own `survival` for the final lab.
     """
     sandbox = settle_lab(task, final)
     settled, checks = Snapshot.temporary(sandbox.lab), task.definition.checks
     diagnosis = Diagnosis(task, start, sandbox)
     results: dict[str, CheckResult] = {}
-    survival = Survival(rules_of(task.definition), final)
+    survival = survival or Survival(rules_of(task.definition), final)
     for name, check in checks.items():
         progress()
         kept = recordings if all(each.passed for each in results.values()) else None

@@ -7,10 +7,12 @@ from clusterlab.content.files import Folder
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.grader import Grade, grade
 from clusterlab.content.tasks.harm_proof import find_passing_harms
+from clusterlab.content.tasks.level import is_level
+from clusterlab.content.tasks.level_proof import LevelProof
 from clusterlab.content.tasks.loader import load_task, read_definition, task_name
 from clusterlab.content.tasks.registry import source_of
 from clusterlab.content.tasks.sandbox import SetupFailed, open_sandbox, prepare_lab
-from clusterlab.content.tasks.schema import COST, Task
+from clusterlab.content.tasks.schema import BUNDLED, COST, Task
 from clusterlab.content.variants import NEW_SEEDS, pick_case
 from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
 from simulation.lab.conditions.expressions import ExpressionError
@@ -40,7 +42,10 @@ def prove_task(
         return mistakes.problems
     variants = {str(task.variables): task for task in reversed(tasks)}
     for task in reversed(variants.values()):
-        wrong = list(find_mistakes(task))
+        level = LevelProof() if is_level(task.definition) and task.source == BUNDLED else None
+        wrong = list(find_mistakes(task, grader=level.grade if level else grade))
+        if level and not wrong:
+            wrong = [(("survival",), text) for text in level.find_mistakes()]
         if tries_harms and task is tasks[0] and not wrong:
             wrong = [(("healthy",), text) for text in try_harms(task)]
         for place, text in wrong:

@@ -4,19 +4,15 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import NamedTuple
 
-from clusterlab.content.tasks.schema import WORKERS, ChaosSetup, Check, Definition
+from clusterlab.content.tasks.schema import ChaosSetup, Check, Definition
 from simulation.chaos.planning import plan_test
 from simulation.chaos.report import FAILED, KINDS, Failure, Plan, Result, Rules, reason
 from simulation.chaos.trial import run_failure
 from simulation.kernel.reasons import Reason
-from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.pods import is_active
-from simulation.machines.machine import WORKER
-from simulation.scenarios.runner import Snapshot, TooMuchWork
-
-UNSIZED_MILLICORES = 100
-"""The traffic model treats a container without a CPU request or limit as if it requested this much."""
+from simulation.projection.subjects import cost
+from simulation.rematch.trial import Trial
+from simulation.scenarios.recording import Recorder
+from simulation.scenarios.runner import Runner, Snapshot, TooMuchWork
 
 
 def rules_of(definition: Definition) -> Rules | None:
@@ -34,15 +30,7 @@ def rules_for(checks: Iterable[Check], chaos: ChaosSetup) -> Rules | None:
 
 def measure_cost(start: Snapshot, unit: str) -> int:
     """Return the cost of the lab that the failures start from, so the pods that are tested are paid for."""
-    world = start.thaw().world
-    if unit == WORKERS:
-        return sum(each.role == WORKER for each in world.machines.values())
-    return sum(
-        max(each.resources.requests.cpu or 0, each.resources.limits.cpu or 0) or UNSIZED_MILLICORES
-        for pod in world.store.list(Pod)
-        if is_active(pod) and pod.metadata.namespace not in SYSTEM_NAMESPACES
-        for each in pod.spec.containers
-    )
+    return int(cost.read(start.thaw().world)[unit]["amount"])
 
 
 class Defeat(NamedTuple):
@@ -53,19 +41,34 @@ class Defeat(NamedTuple):
 
 
 class Survival:
-    """The chaos test of one learner's lab. All checks share its plan."""
+    """The chaos test of one learner's lab. All checks share its plan and its trials."""
 
-    def __init__(self, rules: Rules | None, final: Snapshot) -> None:
+    def __init__(self, rules: Rules | None, final: Snapshot, records_setup: bool = False) -> None:
         self._rules, self._final = rules or Rules(is_graded=True), final
+        self._records_setup, self._results = records_setup, dict[str, Result]()
+        self.setup_recorder: Recorder | None = None
+        """It has followed the commands in `before`, if that was asked for and they ran."""
 
     @cached_property
     def prepared(self) -> tuple[Snapshot, Plan]:
         """The checkpoint that the failures start from, and the plan."""
-        return plan_test(self._final, self._rules)
+        return plan_test(self._final, self._rules, on_started=self._record_setup)
+
+    def _record_setup(self, runner: Runner) -> None:
+        self.setup_recorder = runner.record(()) if self._records_setup else None
+
+    def run_trial(self, failure: Failure) -> Trial:
+        """Return what one of the plan's failures does. Raise TooMuchWork."""
+        start, plan = self.prepared
+        if failure.id not in self._results:
+            self._results[failure.id] = run_failure(start, plan.apps, failure)
+        if self._results[failure.id].why_not_tested == reason("too-much-work"):
+            raise TooMuchWork
+        return Trial(plan.apps, failure, self._results[failure.id])
 
     def find_defeat(self, check: Check) -> Defeat | None:
         """Return the first failure that an app doesn't survive. Raise TooMuchWork if one wasn't tested."""
-        start, plan = self.prepared
+        plan = self.prepared[1]
         for app in plan.apps:
             if app.broken:
                 return Defeat([reason("broken-before", app=app.name), app.broken])
@@ -74,9 +77,7 @@ class Survival:
             if not failures:
                 return Defeat([reason("nothing-to-try", kind=kind)] if plan.apps else plan.notes)
             for failure in failures:
-                result = run_failure(start, plan.apps, failure)
-                if result.why_not_tested == reason("too-much-work"):
-                    raise TooMuchWork
+                result = self.run_trial(failure).result
                 if result.why_not_tested:
                     return Defeat([failure.title, result.why_not_tested])
                 for cell in result.cells.values():

@@ -11,6 +11,7 @@ from simulation.projection.deltas import Rows, Tables
 from simulation.projection.limits import SUBJECT_OBJECTS_MAX
 from simulation.projection.subjects import (
     config,
+    cost,
     counters,
     desired,
     drain,
@@ -34,6 +35,7 @@ from simulation.projection.subjects import (
 
 SUBJECTS: dict[str, Callable[[World], Rows]] = {
     "config": config.read,
+    "cost": cost.read,
     "counters": counters.read,
     "desired": desired.read,
     "drain": drain.read,

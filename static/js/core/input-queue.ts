@@ -15,6 +15,8 @@ export interface Turn {
   readonly isAside: boolean;
   /** Whether a later input has rewound the lab while this one waited in a blocked lane. */
   readonly isOutdated: boolean;
+  /** Whether nothing has been entered since. */
+  readonly isLatest: boolean;
 }
 
 export const newInputId = (): string => `input-${newId()}`;
@@ -39,6 +41,7 @@ interface Entry extends Options {
 
 export class InputQueue {
   #entries: Entry[] = [];
+  #latest?: Entry;
   readonly #revision = new Revision();
 
   /** How many inputs are on their way, apart from those that wait for a blocked command. */
@@ -61,6 +64,7 @@ export class InputQueue {
         start: () => resolve(this.#run(entry, job)),
         drop: () => resolve(undefined),
       };
+      this.#latest = entry;
       const last = this.#entries.at(-1);
       if (entry.slider && last?.slider === entry.slider && last.state === "waiting") this.#entries.pop()!.drop();
       if (entry.isUrgent) this.#entries.unshift(entry);
@@ -76,6 +80,7 @@ export class InputQueue {
       Object.assign(entry, fields);
       this.#advance();
     };
+    const isLatest = () => this.#latest === entry;
     if (entry.rewinds)
       for (const earlier of this.#entries.slice(0, this.#entries.indexOf(entry))) earlier.isOutdated = true;
     try {
@@ -87,6 +92,9 @@ export class InputQueue {
           new Promise((start) => (entry.state === "aside" ? change({ state: "resuming", start }) : start())),
         get isAside() {
           return entry.state === "aside";
+        },
+        get isLatest() {
+          return isLatest();
         },
       });
     } finally {

@@ -23,8 +23,8 @@ export const send = <Result>(url: string, body?: object): Promise<Result> =>
   unwrap(fetch(url, requestFor(body)).then((response) => response.json()));
 
 /** Repeat a POST until a worker has its result. An ID tells the server that it's the same request. */
-export const sendAndWait = <Result>(url: string, body: object): Promise<Result> =>
-  unwrap<Result>(fetchWhenReady(url, undefined, undefined, requestFor({ ...body, id: String(Math.random()) })));
+export const sendAndWait = <Result>(url: string, body: object, onPlace?: OnPlace): Promise<Result> =>
+  unwrap<Result>(fetchWhenReady(url, undefined, onPlace, requestFor({ ...body, id: String(Math.random()) })));
 
 /** Wait for a result that a worker computes. */
 export const waitFor = <Result>(url: string, onPlace: OnPlace): Promise<Result> =>

@@ -46,6 +46,8 @@ export interface SubjectRows {
   file: { text: string; lines?: { text: string; layer: string }[] };
   /** Each row is a whole table of the learner's own computer. */
   workstation: object;
+  /** By unit: "cpu", in millicores, and "workers". */
+  cost: { amount: number };
   counters: Record<string, number>;
   manifest: { objects: ManifestObject[] | null };
   config: {

@@ -8,6 +8,8 @@ const RENEW_MS = 10_000;
 export class Subscription {
   #tables: string[] = [];
   #timer = 0;
+  /** What the page needs in every view. */
+  always: string[] = [];
   readonly #closing = new AbortController();
 
   constructor(private readonly lab: Lab) {
@@ -16,12 +18,14 @@ export class Subscription {
   }
 
   close(): void {
+    this.always = [];
     this.set([]);
     this.#closing.abort();
   }
 
   /** Choose the tables that this page needs. Calling it again with the same ones costs nothing. */
-  set(tables: string[]): void {
+  set(wanted: string[]): void {
+    const tables = [...this.always, ...wanted];
     if (String(tables) === String(this.#tables)) return;
     this.#tables = tables;
     this.renew();

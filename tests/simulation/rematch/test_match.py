@@ -91,7 +91,7 @@ def test_a_pod_that_an_edit_moved_is_struck_where_it_is_now():
 
     verdict = verdict_on(edit_pay(tolerations=[toleration | {"tolerationSeconds": 10}]))
 
-    assert (verdict.outcome, verdict.attempt.failure.id) == ("better", "worker-2")
+    assert (verdict.outcome, verdict.trial.failure.id) == ("better", "worker-2")
     assert "sooner" in words_for(verdict)
 
 
@@ -148,6 +148,6 @@ def test_a_second_pod_that_only_fit_beside_the_first_gets_advice_without_yaml():
 
 @pytest.mark.parametrize("seconds", [0, 3, 7, 40])
 def test_a_second_pod_wins_whenever_it_is_added(seconds):
-    attempt = verdict_on(f"wait {seconds}; {TWO_PODS}; wait {seconds}").attempt
+    attempt = verdict_on(f"wait {seconds}; {TWO_PODS}; wait {seconds}").trial
 
     assert (attempt.lost, attempt.lost_to_cluster) == (0, 0)

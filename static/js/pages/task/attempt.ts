@@ -25,6 +25,8 @@ type Answer = AttemptState | { mode?: undefined; error?: string } | null;
 interface Page {
   token: string;
   failed(message: string): void;
+  /** A survival level's stage tests a design when the learner asks, so nothing is checked in the background. */
+  isStage?: boolean;
 }
 
 export interface AttemptProps {
@@ -139,7 +141,7 @@ export class Attempt {
 
   /** In practice mode, run the checks once the learner pauses and any earlier run has finished. */
   checkSoon(): void {
-    if (this.state.mode !== "practice" || this.hasCheckLimit) return;
+    if (this.state.mode !== "practice" || this.hasCheckLimit || this.#page.isStage) return;
     this.isStale = this.hasTried = true;
     clearTimeout(this.#checkTimer);
     this.#checkTimer = setTimeout(() => {

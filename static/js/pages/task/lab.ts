@@ -1,5 +1,6 @@
 // Connects a task to its lab: records the learner's commands, and keeps their work.
 
+import { effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
 import { Lab } from "../../core/lab-client.ts";
 import { Driver } from "../../workspace/chaos/driver.ts";
 import { LabSession } from "../../workspace/lab/session.ts";
@@ -8,12 +9,43 @@ import type { Attempt } from "./attempt.ts";
 import { type ButtonCommand, buttonLine } from "./button-line.ts";
 import { namespaceTip } from "./namespace-tip.ts";
 import { guardUnsavedEdits } from "./save-guard.ts";
-import type { Task } from "./types.ts";
+import type { AttemptState, Task } from "./types.ts";
 
 const ignore = () => {};
 
-/** Open the attempt's current lab. `mentioned` has the names in the task's text. */
-export function openLab(attempt: Attempt, task: Task, mentioned: string[]): LabSession {
+/** Return the names in a task's text. */
+export const namesIn = (task: Task): string[] =>
+  [...task.paragraphs, ...task.requirements]
+    .flat()
+    .filter(([kind]) => kind === "code")
+    .map(([, name]) => name);
+
+/** Open the lab when it's ready, and leave the page when the attempt no longer uses that lab. */
+export function followLab(attempt: Attempt, task: Task): ReadonlySignal<LabSession | undefined> {
+  const session = signal<LabSession>();
+  let isLeaving = false;
+
+  function follow(latest: AttemptState): void {
+    if (isLeaving) return;
+    const wasReset = session.value !== undefined && latest.lab?.id !== session.value.id;
+    isLeaving = latest.is_finished || latest.is_closed_by_exam || wasReset;
+    if (latest.is_finished) location.replace(latest.results_url);
+    else if (isLeaving) location.reload();
+    else if (latest.lab) session.value ??= openLab(attempt, task);
+  }
+
+  effect(() => {
+    const latest = attempt.state;
+    untracked(() => follow(latest));
+  });
+  document.addEventListener("visibilitychange", () => document.hidden || attempt.poll());
+  // The server has to know which task is open, also after the Back button.
+  addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+  return session;
+}
+
+function openLab(attempt: Attempt, task: Task): LabSession {
+  const mentioned = namesIn(task);
   const { mode } = attempt.state;
   const { id, ws } = attempt.state.lab!;
   Object.assign(document.body.dataset, { lab: id, ws });

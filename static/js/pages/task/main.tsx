@@ -1,6 +1,6 @@
 // The page of a task, a drill or an exam. It shows the text right away, and opens the lab when it's ready.
 
-import { computed, effect, signal, untracked } from "@preact/signals";
+import { computed, effect, untracked } from "@preact/signals";
 import { render } from "preact";
 import { csrfToken, pageData } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
@@ -15,7 +15,7 @@ import { Workspace, type WorkspaceProps } from "../../workspace/workspace.tsx";
 import { Attempt } from "./attempt.ts";
 import { Clock } from "./clock.tsx";
 import { Confirmation } from "./confirmation.tsx";
-import { openLab } from "./lab.ts";
+import { followLab, namesIn } from "./lab.ts";
 import { TaskPanel } from "./task-panel.tsx";
 import type { AttemptState, Task } from "./types.ts";
 
@@ -23,13 +23,9 @@ import type { AttemptState, Task } from "./types.ts";
 const LAST_SAVES_S = 5;
 
 const { url, state, task } = pageData<{ url: string; state: AttemptState; task: Task }>("task-page");
-const mentioned = [...task.paragraphs, ...task.requirements]
-  .flat()
-  .filter(([kind]) => kind === "code")
-  .map(([, name]) => name);
+const mentioned = namesIn(task);
 const attempt = new Attempt(url, state, { token: csrfToken(), failed: say });
-const labSession = signal<LabSession>();
-let isLeaving = false;
+const labSession = followLab(attempt, task);
 
 function areas(session?: LabSession): WorkspaceProps {
   const panels = [{ id: "task", label: t("Task"), content: <TaskPanel attempt={attempt} task={task} /> }];
@@ -51,20 +47,6 @@ function areas(session?: LabSession): WorkspaceProps {
   };
 }
 
-/** Open the lab when it's ready, and leave the page when the attempt no longer uses that lab. */
-function follow(latest: AttemptState): void {
-  if (isLeaving) return;
-  const wasReset = labSession.value !== undefined && latest.lab?.id !== labSession.value.id;
-  isLeaving = latest.is_finished || latest.is_closed_by_exam || wasReset;
-  if (latest.is_finished) location.replace(latest.results_url);
-  else if (isLeaving) location.reload();
-  else if (latest.lab) labSession.value ??= openLab(attempt, task, mentioned);
-}
-
-effect(() => {
-  const latest = attempt.state;
-  untracked(() => follow(latest));
-});
 // On a phone, the chaos test or the inspector would hide the win.
 const isSolved = computed(() => attempt.isSolved);
 effect(() => {
@@ -86,6 +68,3 @@ if (state.left_s !== null) {
   render(<Clock attempt={attempt} />, document.getElementById("attempt-bar")!);
   setInterval(() => attempt.secondsLeft <= LAST_SAVES_S && attempt.editor?.save(), 1_000);
 }
-document.addEventListener("visibilitychange", () => document.hidden || attempt.poll());
-// The server has to know which task is open, also after the Back button.
-addEventListener("pageshow", ({ persisted }) => persisted && location.reload());

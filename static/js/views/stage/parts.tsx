@@ -135,7 +135,7 @@ export function Power({ view, name, isShownOnly }: { view: View; name: string; i
   const machine = store.table("machine")[name];
   const own = !isShownOnly && view.powerButton?.(name);
   if (own) return own as VNode;
-  if (isShownOnly || !controls || !store.mayEver || !machine)
+  if (isShownOnly || view.hidesFaults || !controls || !store.mayEver || !machine)
     return (
       <span class={styles.light} data-state={machine?.power}>
         <Icon name="power" />

@@ -71,7 +71,7 @@ export function Stage(view: StageProps): VNode {
       data-projected={isProjected || undefined}
       data-alone={!hasWorkers(scene) || undefined}
       data-in-lesson={view.setup.isLesson}
-      onPointerDown={(event) => controls && dragCable(event, root.current!, store, controls)}
+      onPointerDown={(event) => controls && !view.hidesFaults && dragCable(event, root.current!, store, controls)}
     >
       {caption !== undefined && <CaptionView caption={caption} actionsFor={view.captionActions} />}
       <div class={styles.parts} inert={view.hasSpotlight}>

@@ -165,6 +165,8 @@ export interface View {
   select?: PictureActions["select"];
   /** Adds the buttons that change the cluster, and cable dragging. */
   controls?: PictureActions | null;
+  /** Leaves the power buttons and cable dragging out of the `controls`. */
+  hidesFaults?: boolean;
   /** Instead of `controls`, a lesson can give some nodes a power button. */
   powerButton?(node: string): ComponentChildren;
   /** A lesson's control for moving nodes between buildings. */

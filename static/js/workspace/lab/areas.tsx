@@ -14,7 +14,7 @@ import { Charts } from "../charts/charts.tsx";
 import { ChaosView, TraceView } from "../overlays.ts";
 import { Clients } from "../time/clients.tsx";
 import type { TimelineLayer } from "../time/timeline.tsx";
-import type { Panel, WorkspaceProps } from "../workspace.tsx";
+import type { Panel, ToolArea, WorkspaceProps } from "../workspace.tsx";
 import { AppsTools } from "./apps-tools.tsx";
 import { BottomBar, PastNotice } from "./bottom-bar.tsx";
 import styles from "./lab.module.css";
@@ -113,7 +113,7 @@ export function labAreas(
                 <ClusterPicture
                   lab={lab}
                   actions={actions}
-                  stage={hasHistory ? session.narration : undefined}
+                  stage={hasHistory || session.loop ? session.narration : undefined}
                   view={session.view}
                   explains={explains}
                   mentioned={mentioned}
@@ -134,6 +134,18 @@ export function labAreas(
             !store.trouble && <Waiting>{document.getElementById("main")!.dataset.loading}</Waiting>
           ),
         },
+  };
+}
+
+/** Return the guide's tabs and the tools as one panel. */
+export function sidePanelOf(session: LabSession, { guide, tools }: Required<WorkspaceProps>): ToolArea {
+  const shown = session.panel;
+  return {
+    ...tools,
+    panels: [...tools.panels, ...guide.panels],
+    closesItself: shown === "inspector" && Boolean(session.lab.store.selection),
+    // A remembered panel may be missing from this lab.
+    shown: tools.panels.some(({ id }) => id === shown) || !shown ? shown : guide.shown,
   };
 }
 

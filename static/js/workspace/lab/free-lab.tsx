@@ -10,7 +10,7 @@ import { StoryContext } from "../story/object-why.tsx";
 import { Story } from "../story/story.tsx";
 import type { TimelineLayer } from "../time/timeline.tsx";
 import { type Panel, Workspace } from "../workspace.tsx";
-import { labAreas } from "./areas.tsx";
+import { labAreas, sidePanelOf } from "./areas.tsx";
 import styles from "./lab.module.css";
 import type { LabSession } from "./session.ts";
 import { header } from "./view-bar.tsx";
@@ -25,7 +25,6 @@ export function FreeLab({
   timelineLayer?: TimelineLayer;
 }): VNode {
   const { store } = session.lab;
-  const shown = session.panel;
   const events = store.loaded && <Story session={session}>{!store.clocks && <Suggestion session={session} />}</Story>;
   const panels: Panel[] = [{ id: "story", label: t("Story"), content: events }];
   const goal = document.getElementById("class-goal")?.innerHTML;
@@ -39,19 +38,12 @@ export function FreeLab({
   const hasChaosTest = session.overlay?.name === "chaos" || !store.mayEver || session.isPresented || Boolean(goal);
   const areas = labAreas(session, { panels, buttons, timelineLayer, hasChaosTest, hasHistory: true });
   const { guide, tools, picture } = areas;
-  // A remembered panel may be missing from this lab.
-  const sidePanel = {
-    ...tools,
-    panels: [...tools.panels, ...guide.panels],
-    closesItself: shown === "inspector" && Boolean(store.selection),
-    shown: tools.panels.some(({ id }) => id === shown) || !shown ? shown : guide.shown,
-  };
   return (
     <StoryContext.Provider value={session}>
       <h1 class="unseen">{t("Lab")}</h1>
       {header && picture.bar}
       <Workspace
-        {...(session.hasSidePanel ? { tools: sidePanel } : { guide, tools })}
+        {...(session.hasSidePanel ? { tools: sidePanelOf(session, areas) } : { guide, tools })}
         picture={header ? { ...picture, bar: null } : picture}
       />
     </StoryContext.Provider>

@@ -4,7 +4,7 @@ import { loadChunk } from "../../core/chunks.ts";
 import type { Turn } from "../../core/input-queue.ts";
 import type { OutageRow } from "../../core/fact-rows.ts";
 import { labUrl } from "../../core/lab.ts";
-import { send } from "../../core/requests.ts";
+import { send, sendAndWait } from "../../core/requests.ts";
 import { tracked } from "../../core/signals.ts";
 import { storage } from "../../storage.js";
 import { say } from "../../ui/notice.ts";
@@ -18,10 +18,13 @@ import type { Narrator } from "./narrator.ts";
 const loadNarrators = () => loadChunk(import("./narrators.ts"));
 
 export class Loop {
-  @tracked accessor story: Narrator | null = null;
+  @tracked accessor why: Narrator | null = null;
+  /** A survival level is a rematch too. */
   @tracked accessor rematch: Narrator | null = null;
   /** The button that's waiting for the server. */
   @tracked accessor awaited = "";
+  /** The place of that button's job in the server's queue. */
+  @tracked accessor place = 0;
 
   /** `follow` moves the page to a fork. Without it, there's no rematch. */
   constructor(
@@ -33,7 +36,7 @@ export class Loop {
   }
 
   get narrator(): Narrator | null {
-    return this.story ?? this.rematch;
+    return this.why ?? this.rematch;
   }
 
   /** Present has no panel for evidence or a chain of causes. */
@@ -88,10 +91,26 @@ export class Loop {
     this.wait("why", async (turn) => {
       // It changes nothing, and a large lab's story takes a while.
       turn.stepAside();
-      if (caption.about && (await (await loadNarrators()).tellStory(this, caption))) return;
+      if (caption.about && (await (await loadNarrators()).explain(this, caption, turn))) return;
+      if (!turn.isLatest) return;
       this.session.actions.explainCaption();
       if (!this.hasPanels) say(t("There are no steps to replay for this. Stop presenting to read its explanation."));
     });
+  }
+
+  /** Wait for a worker's result. Later input goes ahead as soon as the server has fixed the moment to play. */
+  ask<Result>(turn: Turn, url: string, body: object): Promise<Result> {
+    this.place = 0;
+    return sendAndWait<Result>(url, body, (place) => {
+      turn.stepAside();
+      this.place = place;
+    });
+  }
+
+  /** The ID of the user's latest change since a lab time, or "". */
+  latestChange(since: number): string {
+    const story = Object.entries(this.session.lab.store.live.story ?? {});
+    return story.findLast(([, { action, at }]) => action && at >= since)?.[0] ?? "";
   }
 
   /** Do a button's work after the user's earlier input. A second click on it does nothing. */

@@ -5,7 +5,9 @@ import type { View } from "../../views/stage/view.ts";
 
 export interface Narrator {
   /** What to draw differently. */
-  readonly picture: Partial<Pick<View, "caption" | "captionActions" | "light" | "hasSpotlight" | "setup">>;
+  readonly picture: Partial<
+    Pick<View, "caption" | "captionActions" | "light" | "hasSpotlight" | "setup" | "controls" | "hidesFaults">
+  >;
   /** Replaces the time bar. */
   bar(): ComponentChildren;
   /** Replaces "Break something" while there's no bar. */

@@ -5,4 +5,4 @@ import "../lab/areas.tsx";
 import "../lab/session.ts";
 
 export { resumeRematch, startRematch } from "./rematch.tsx";
-export { tellStory } from "./story.tsx";
+export { explain } from "./why.tsx";

@@ -1,20 +1,38 @@
 // The rematch: back before a failure, the visitor changes the lab and has the failure repeated on a copy.
 
-import { batch, effect } from "@preact/signals";
 import type { ComponentChildren, VNode } from "preact";
+import type { Turn } from "../../core/input-queue.ts";
 import { labUrl } from "../../core/lab.ts";
 import { sendAndWait } from "../../core/requests.ts";
 import { tracked } from "../../core/signals.ts";
 import { storage } from "../../storage.js";
-import { Button } from "../../ui/button.tsx";
+import { IconButton } from "../../ui/button.tsx";
+import { say } from "../../ui/notice.ts";
 import { captionOf } from "../../views/stage/caption/caption.ts";
 import { t } from "../../words.js";
 import type { Loop } from "./loop.ts";
 import type { Narrator } from "./narrator.ts";
 import { ResultBar } from "./result-bar.tsx";
-import { type Hint, SecondTry, type Verdict } from "./second-try.ts";
+import { type Losses, type RecordedTrial, Trial } from "./trial.ts";
+import { TryButton } from "./try-button.tsx";
 
-/** See clusterlab/outages/views.py. */
+interface Hint {
+  cause: string;
+  advice: string;
+  light: string[];
+}
+
+/** See simulation/rematch/report.py. */
+interface Verdict extends RecordedTrial {
+  outcome: "won" | "better" | "same" | "worse" | "stuck";
+  headline: string;
+  detail: string;
+  hint: Hint | null;
+  light: string[];
+  tries: [Losses, Losses];
+}
+
+/** See clusterlab/loop/views.py. */
 interface Match {
   ticket: string;
   goal: string;
@@ -41,7 +59,7 @@ export function resumeRematch(loop: Loop): void {
 }
 
 class Rematch implements Narrator {
-  @tracked accessor #try: SecondTry | null = null;
+  @tracked accessor #try: { trial: Trial; verdict: Verdict } | null = null;
   /** A hint stays until the next change, so this is the latest action when it was asked for. */
   @tracked accessor #hintedAfter: string | null = null;
 
@@ -52,8 +70,8 @@ class Rematch implements Narrator {
 
   get picture(): Narrator["picture"] {
     if (!this.#try) return this.#preparation();
-    const { isOver, verdict } = this.#try;
-    if (!isOver) return { captionActions: () => [] };
+    const { trial, verdict } = this.#try;
+    if (!trial.isOver) return { captionActions: () => [] };
     const isWon = verdict.outcome === "won";
     const again = { label: isWon ? t("Try another way") : t("Hint"), onClick: () => this.#prepare(!isWon) };
     return {
@@ -64,36 +82,24 @@ class Rematch implements Narrator {
   }
 
   bar(): ComponentChildren {
+    if (!this.#try) return null;
+    const { trial, verdict } = this.#try;
+    const next = verdict.outcome === "won" ? this.match.next : null;
     return (
-      this.#try && (
-        <ResultBar
-          attempt={this.#try}
-          next={this.match.next}
-          onRetry={() => this.#prepare(false)}
-          onClose={() => this.#end()}
-        />
-      )
+      <ResultBar trial={trial} tries={verdict.tries} next={next} onRetry={() => this.#prepare(false)}>
+        <IconButton icon="close" label={t("Keep exploring")} onClick={() => this.#end()} />
+      </ResultBar>
     );
   }
 
   button(): VNode {
     const { loop } = this;
-    return (
-      <Button
-        look={this.#latestChange ? "filled" : "outlined"}
-        data-rematch
-        aria-busy={loop.awaited === "try"}
-        onClick={() => loop.wait("try", () => this.#breakAgain())}
-      >
-        {loop.awaited === "try" ? t("Testing…") : t("Break it again")}
-      </Button>
-    );
+    const breakAgain = () => loop.wait("try", (turn) => this.#breakAgain(turn));
+    return <TryButton loop={loop} isReady={Boolean(this.#latestChange)} onClick={breakAgain} />;
   }
 
-  /** The ID of the visitor's latest change, or "". */
   get #latestChange(): string {
-    const story = Object.entries(this.loop.session.lab.store.table("story"));
-    return story.findLast(([, { action, at }]) => action && at >= this.match.at)?.[0] ?? "";
+    return this.loop.latestChange(this.match.at);
   }
 
   get #showsHint(): boolean {
@@ -120,7 +126,7 @@ class Rematch implements Narrator {
         {
           label: t("Hint"),
           isBusy: loop.awaited === "hint",
-          onClick: () => loop.wait("hint", () => this.#toggleHint()),
+          onClick: () => loop.wait("hint", (turn) => this.#toggleHint(turn)),
         },
         {
           label: t("Back to first try"),
@@ -132,13 +138,13 @@ class Rematch implements Narrator {
   }
 
   /** A hint is about the lab as it is, so a changed lab is tried first, out of sight. */
-  async #toggleHint(): Promise<void> {
-    if (!this.#showsHint && this.#latestChange) await this.#judge();
-    this.#prepare(!this.#showsHint);
+  async #toggleHint(turn: Turn): Promise<void> {
+    if (!this.#showsHint && this.#latestChange) await this.#judge(turn);
+    if (turn.isLatest) this.#prepare(!this.#showsHint);
   }
 
-  async #judge(): Promise<Verdict> {
-    const verdict = await move<Verdict>({ do: "try", ticket: this.match.ticket });
+  async #judge(turn: Turn): Promise<Verdict> {
+    const verdict = await this.loop.ask<Verdict>(turn, labUrl("rematch"), { do: "try", ticket: this.match.ticket });
     this.match.hint = verdict.hint ?? {
       cause: t("That should work."),
       advice: t("When you’re ready, break it again."),
@@ -147,23 +153,11 @@ class Rematch implements Narrator {
     return verdict;
   }
 
-  async #breakAgain(): Promise<void> {
-    const { session } = this.loop;
-    const { store } = session.lab;
-    const verdict = await this.#judge();
-    batch(() => {
-      session.actions.view("nodes");
-      session.tools.show("");
-      store.select(null);
-      this.#try = new SecondTry(store.past, verdict);
-    });
-    // A typed command returns to the lab, too.
-    const stop = effect(() => {
-      if (store.isPast) return;
-      stop();
-      this.#try?.stop();
-      this.#try = null;
-    });
+  async #breakAgain(turn: Turn): Promise<void> {
+    const verdict = await this.#judge(turn);
+    if (!turn.isLatest) return say(t("You did something else during the test. When you’re ready, break it again."));
+    this.#try = { trial: new Trial(this.loop.session, verdict), verdict };
+    this.#try.trial.play(() => (this.#try = null));
   }
 
   #prepare(showsHint: boolean): void {

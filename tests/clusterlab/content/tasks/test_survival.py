@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from clusterlab.content.tasks import proof, registry
 from clusterlab.content.tasks.check_text import describe_budget, describe_checks, describe_cost
 from clusterlab.content.tasks.grader import record_check
+from clusterlab.content.tasks.level_proof import LevelProof
 from clusterlab.content.tasks.schema import Budget
 from clusterlab.content.texts import to_plain_text
 from simulation.kernel.units import MINUTE
@@ -130,6 +131,16 @@ def test_a_design_that_is_too_busy_to_test_gets_no_grade(task, start, monkeypatc
 
     with pytest.raises(TooMuchWork):
         grade_after(task, start)
+
+
+def test_a_level_whose_disaster_loses_no_requests_fails_its_proof(task):
+    quiet = replace(task.definition.chaos, before=["kubectl scale deployment pay --replicas=0"])
+    level, broken = LevelProof(), changed(task, chaos=quiet)
+    list(proof.find_mistakes(broken, grader=level.grade))
+
+    assert list(level.find_mistakes()) == [
+        "No request fails in the disaster that this level opens with."
+    ]
 
 
 def test_a_listed_solution_has_to_reach_the_best_cost(task):

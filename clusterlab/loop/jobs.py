@@ -1,51 +1,60 @@
-"""The jobs that replay a lab's history. Each leaves its result in Redis, as gzipped JSON."""
+"""The jobs behind Why? and the rematch, which replay a lab's history."""
 
-import gzip
 from collections.abc import Callable
 
-import msgspec
-from django.utils.translation import gettext, override
+from django.http import HttpResponse
+from django.utils.translation import get_language, gettext
 
 from clusterlab.jobs.kinds import job
-from clusterlab.jobs.models import INTERACTIVE
-from clusterlab.outages import limits
-from clusterlab.outages.tickets import Ticket, read_ticket, sign_ticket
-from clusterlab.runtime import keys
+from clusterlab.jobs.models import HEAVY, INTERACTIVE, Job
+from clusterlab.loop import results
+from clusterlab.loop.tickets import Ticket, read_ticket, sign_ticket
+from clusterlab.runtime.labs.forks import present_time
 from clusterlab.runtime.labs.history import load_history
-from clusterlab.runtime.models import Lab
+from clusterlab.runtime.models import Lab, Link
 from clusterlab.trace.limits import TRACE_COMMANDS_MAX
-from simulation.kernel.reasons import Reason, Refused
+from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
 from simulation.kernel.units import Instant
 from simulation.kube.faults.repeats import list_repeats
 from simulation.lab.lab import Lab as Universe
 from simulation.rematch.match import judge, set_up
 from simulation.rematch.report import describe_match, describe_verdict
-from simulation.scenarios.runner import Snapshot, TooMuchWork
+from simulation.scenarios.catalogue import LARGE
+from simulation.scenarios.runner import Snapshot
 from simulation.trace.history import Playback
-from simulation.why.sentences import put_into_words
 from simulation.why.story import describe_story, tell_story
 
 STORY, MATCH, VERDICT = "story", "match", "verdict"
 
 
-def result_key(name: str) -> str:
-    """Return the Redis key of a result."""
-    return keys.recording(f"outage:{name}")
+def respond(
+    link: Link, request_id: str, task: str, argument: str, at: Instant | None = None
+) -> HttpResponse:
+    """Have a task done for a moment of a lab, which by default is the present of the first request."""
+    lab = link.lab
+
+    def enqueue(name: str) -> Job:
+        latest = lab.journal.order_by("seq").last()
+        now = max(present_time(lab), latest.at if latest else 0)
+        queue = HEAVY if lab.scenario == LARGE or task == VERDICT else INTERACTIVE
+        arguments = (
+            name,
+            task,
+            lab.id,
+            now if at is None else min(at, now),
+            argument,
+            get_language(),
+        )
+        return work.enqueue(*arguments, id=name, owner=link.actor, queue=queue)
+
+    return results.respond(link.actor, (task, lab.id, request_id, argument, at), enqueue)
 
 
 @job("outages.work", INTERACTIVE)
 def work(name: str, task: str, lab: str, at: Instant, argument: str, language: str) -> None:
     """Do a task for a lab as it was at an instant."""
-    with override(language):
-        try:
-            result = TASKS[task](Lab.objects.get(id=lab), at, argument)
-        except TooMuchWork:
-            result = {"error": put_into_words(Reason("chaos-too-much-work"), gettext)}
-        except Refused as refused:
-            result = {"error": put_into_words(refused.reason, gettext)}
-    content = gzip.compress(msgspec.json.encode(result), compresslevel=3)
-    keys.connection().set(result_key(name), content, ex=limits.OUTAGE_RESULT_KEPT_S)
+    results.publish(name, language, lambda: TASKS[task](Lab.objects.get(id=lab), at, argument))
 
 
 def _tell_story(lab: Lab, at: Instant, about: str) -> Json:

@@ -12,13 +12,12 @@ from django.views.decorators.http import require_POST
 from clusterlab.accounts import rate_limits, visitors
 from clusterlab.classroom.live import lab_control
 from clusterlab.classroom.views.present import may_rewrite_history
-from clusterlab.content.tasks.registry import listed_tasks
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.links import get_link_or_404
-from clusterlab.outages import jobs, limits
-from clusterlab.outages.results import refuse, respond
-from clusterlab.outages.tickets import Ticket, read_ticket
-from clusterlab.practice import history
+from clusterlab.loop import jobs, limits
+from clusterlab.loop.results import refuse
+from clusterlab.loop.tickets import Ticket, read_ticket
+from clusterlab.practice.survival_path import next_level
 from clusterlab.runtime.labs import forks, lifecycle, what_if
 from clusterlab.runtime.models import Lab, Link
 from simulation.kernel.reasons import Refused
@@ -55,7 +54,7 @@ def why(request: HttpRequest, lab_id: str) -> HttpResponse:
         question = decode_json(request.body, Question)
     except msgspec.DecodeError as problem:
         return refuse(str(problem), 400)
-    return respond(link, question.id, jobs.STORY, question.about, question.at)
+    return jobs.respond(link, question.id, jobs.STORY, question.about, question.at)
 
 
 @never_cache
@@ -68,12 +67,12 @@ def rematch(request: HttpRequest, lab_id: str) -> HttpResponse:
     try:
         move = decode_json(request.body, Move)
         if move.do == "plan":
-            return respond(link, move.id, jobs.MATCH, link.actor, move.at)
+            return jobs.respond(link, move.id, jobs.MATCH, link.actor, move.at)
         ticket = read_ticket(move.ticket)
         if ticket.actor != link.actor:
             raise Refused("why-no-rematch")
         if move.do == "try":
-            return respond(link, move.id, jobs.VERDICT, move.ticket)
+            return jobs.respond(link, move.id, jobs.VERDICT, move.ticket)
         # If the link has already moved, this request is a repeat.
         if link.lab_id == lab_id:
             if status := rate_limits.admit_lab(request, "lab", settings.LABS_PER_HOUR):
@@ -85,7 +84,7 @@ def rematch(request: HttpRequest, lab_id: str) -> HttpResponse:
         return refuse(str(problem), 400)
     except Refused as refused:
         return refuse(put_into_words(refused.reason, gettext), 409)
-    return JsonResponse({"lab": link.lab_id, "next": _next_challenge(request)})
+    return JsonResponse({"lab": link.lab_id, "next": next_level(visitors.get_person(request))})
 
 
 def _fork(ticket: Ticket, *, is_before_failure: bool) -> Link:
@@ -107,12 +106,3 @@ def _move_links(link: Link, fork: Link) -> None:
     lab_control.send_scene(fork, {"pace": {"mode": "auto", "paused": False}})
     lifecycle.replace_lab(link.lab_id, fork.lab)
     link.refresh_from_db()
-
-
-def _next_challenge(request: HttpRequest) -> str:
-    """Return the name of the first survival challenge that the visitor hasn't solved, if any."""
-    person = visitors.get_person(request)
-    scores = history.best_scores(person) if person else {}
-    solved = {name for name, (points, most) in scores.items() if points == most}
-    levels = sorted((each.definition.survival, name) for name, each in listed_tasks().items())
-    return next((name for number, name in levels if number and name not in solved), "")

@@ -28,7 +28,7 @@ interface Props {
   onClose(): void;
 }
 
-export function StoryBar({ phases, index, offer, onShow, onStep, onClose }: Props): VNode {
+export function WhyBar({ phases, index, offer, onShow, onStep, onClose }: Props): VNode {
   const lengths = phaseLengths(phases);
   const longest = Math.max(1, ...lengths);
   const isLast = index === phases.length - 1;

@@ -6,7 +6,7 @@ import json
 import pytest
 from django.test import Client
 
-from clusterlab.outages import limits
+from clusterlab.loop import limits
 from clusterlab.runtime import keys
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab

@@ -1,10 +1,11 @@
-"""One try at a failure, and what it cost the customers."""
+"""A trial: one failure on a copy of a lab, and what it cost the customers."""
 
 from simulation.chaos.report import App, Cell, Failure, Result
 from simulation.kernel.records import Record
+from simulation.kernel.units import Duration
 
 
-class Attempt(Record):
+class Trial(Record):
     """A failure that was played on a copy of a lab."""
 
     apps: list[App]
@@ -25,6 +26,14 @@ class Attempt(Record):
     def is_stuck(self) -> bool:
         """Whether a drain never finished."""
         return any(each.stuck for each in self.result.cells.values())
+
+    @property
+    def failing(self) -> list[tuple[Duration, Duration]]:
+        """When the requests in `lost` failed, counted from the start of the trial."""
+        cells = (each for each in self.result.cells.values() if _own_loss(each))
+        return sorted(
+            {(e.start, e.end) for cell in cells for e in cell.outages if not e.is_cluster}
+        )
 
     @property
     def worst(self) -> tuple[App, Cell]:

@@ -2,12 +2,12 @@
 
 import { batch, effect } from "@preact/signals";
 import type { VNode } from "preact";
+import { type Frame, FrameCursor, foldFrames } from "../../core/frame-cursor.ts";
+import type { Turn } from "../../core/input-queue.ts";
 import { labUrl } from "../../core/lab.ts";
 import type { Moment } from "../../core/past.ts";
 import { sendAndWait } from "../../core/requests.ts";
 import { phone } from "../../core/screen.ts";
-import { tracked } from "../../core/signals.ts";
-import { apply } from "../../state/fold.js";
 import type { Caption } from "../../views/stage/model/scene.ts";
 import type { CaptionAction } from "../../views/stage/view.ts";
 import { t } from "../../words.js";
@@ -16,35 +16,27 @@ import { report } from "../tools.tsx";
 import type { Loop } from "./loop.ts";
 import type { Narrator } from "./narrator.ts";
 import { momentOf, type StepPicture, viewOf } from "./step-picture.ts";
-import { type Phase, StoryBar } from "./story-bar.tsx";
+import { type Phase, WhyBar } from "./why-bar.tsx";
 
-interface Step extends Phase, StepPicture {
+export interface Step extends Phase, StepPicture {
   at: number;
   sentences: string[];
-  evidence: Evidence;
-  delta: Parameters<typeof apply>[1];
+  /** The steps of a trial have none, because the lab's terminal couldn't show it. */
+  evidence?: Evidence;
+  delta: Frame[1];
 }
 
-/** Start a caption's story, and return whether it has one. */
-export async function tellStory(loop: Loop, caption: Caption): Promise<boolean> {
+/** Start a caption's story, unless the user has moved on. Return whether it has one. */
+export async function explain(loop: Loop, caption: Caption, turn: Turn): Promise<boolean> {
   const [{ past }, offer] = [loop.session.lab.store, loop.offerFor(caption)];
   const answer = await sendAndWait<{ steps: Step[] }>(labUrl("why"), { about: caption.about, at: past.at }).catch(
     report,
   );
-  if (answer?.steps.length) new Story(loop, answer.steps, offer).start();
+  if (answer?.steps.length && turn.isLatest) new Why(loop, answer.steps, offer).start();
   return Boolean(answer?.steps.length);
 }
 
-function momentsOf(steps: Step[]): Moment[] {
-  let tables = {};
-  return steps.map((step, index) => {
-    tables = apply(tables, step.delta);
-    return momentOf(step, index, tables, (steps[index - 1] ?? step).at, step.at);
-  });
-}
-
-class Story implements Narrator {
-  @tracked accessor #index = 0;
+export class Why extends FrameCursor implements Narrator {
   readonly #moments: Moment[];
 
   constructor(
@@ -52,7 +44,11 @@ class Story implements Narrator {
     private readonly steps: Step[],
     private readonly offer?: CaptionAction,
   ) {
-    this.#moments = momentsOf(steps);
+    super();
+    this.durations = steps.map(() => Infinity);
+    this.#moments = foldFrames(steps.map(({ at, delta }) => [at, delta])).map(({ at, state }, index) =>
+      momentOf(steps[index], index, state, steps[index - 1]?.at ?? at, at),
+    );
   }
 
   /** It lasts until something else changes the picture, such as a typed command or another view. */
@@ -63,14 +59,14 @@ class Story implements Narrator {
       session.actions.view("nodes");
       store.select(null);
       if (phone.matches) session.tools.show("");
-      this.loop.story = this;
-      this.#show(0);
+      this.loop.why = this;
+      this.seek(0);
     });
     const stop = effect(() => {
       const isShown = this.#moments.includes(store.past.moment!);
       if (isShown && session.view === "nodes" && !session.overlay) return;
       stop();
-      this.loop.story = null;
+      this.loop.why = null;
       if (this.#showsEvidence) {
         session.why = null;
         if (session.panel === "story") session.showTab("");
@@ -80,24 +76,24 @@ class Story implements Narrator {
   }
 
   get picture(): Narrator["picture"] {
-    const { sentences, level, evidence } = this.steps[this.#index];
-    const openEvidence = { label: t("Evidence"), onClick: () => this.loop.session.explain(evidence) };
+    const { sentences, level, evidence } = this.steps[this.index];
+    const openEvidence = { label: t("Evidence"), onClick: () => this.loop.session.explain(evidence!) };
     return {
-      ...viewOf(this.steps[this.#index]),
+      ...viewOf(this.steps[this.index]),
       caption: { level, happened: sentences[0], next: sentences[1] ?? "", claims: [] },
-      captionActions: () => (this.loop.hasPanels ? [openEvidence] : []),
+      captionActions: () => (evidence && this.loop.hasPanels ? [openEvidence] : []),
     };
   }
 
   bar(): VNode {
     const { loop, offer } = this;
     return (
-      <StoryBar
+      <WhyBar
         phases={this.steps}
-        index={this.#index}
+        index={this.index}
         offer={offer && { ...offer, isBusy: Boolean(loop.awaited) }}
-        onShow={(index) => this.#show(index)}
-        onStep={(by) => this.#show(this.#index + by)}
+        onShow={(index) => this.seek(index)}
+        onStep={(by) => this.steps[this.index + by] && this.seek(this.index + by)}
         onClose={() => loop.session.actions.look(null)}
       />
     );
@@ -107,13 +103,9 @@ class Story implements Narrator {
     return this.steps.some(({ evidence }) => evidence === this.loop.session.why);
   }
 
-  #show(index: number): void {
+  protected show(index: number): void {
     const { session } = this.loop;
-    if (!this.steps[index]) return;
-    batch(() => {
-      this.#index = index;
-      session.lab.store.past.show(this.#moments[index]);
-      if (this.#showsEvidence) session.why = this.steps[index].evidence;
-    });
+    session.lab.store.past.show(this.#moments[index]);
+    if (this.#showsEvidence) session.why = this.steps[index].evidence!;
   }
 }

@@ -1,0 +1,98 @@
+"""A try at a survival level: its grade, every trial behind the grade, and the one to play."""
+
+from functools import cached_property
+
+from clusterlab.content.tasks.grader import Grade, grade
+from clusterlab.content.tasks.schema import COST, Budget, Definition, Task
+from clusterlab.content.tasks.survival import Survival, rules_of
+from simulation.chaos.apps import pods_of
+from simulation.chaos.report import FAILED, NODE, ZONE
+from simulation.kernel.records import Record
+from simulation.rematch.playback import TrialPlayback
+from simulation.rematch.trial import Trial
+from simulation.scenarios.runner import Snapshot
+from simulation.scenarios.script import is_wait
+
+
+class Disaster(Record):
+    """The trial that a level opens with."""
+
+    failure: str = ""
+    kind: str = ""
+    app: str = ""
+    """The key of the app that it hurts most."""
+    victims: list[str] = []
+    """The keys of the apps that fail in any trial."""
+    losses: dict[str, int] = {}
+    """The most requests that the untouched lab loses, by kind of failure."""
+
+
+def is_level(definition: Definition) -> bool:
+    """Return whether a task is a survival challenge with a disaster to play."""
+    return bool(definition.survival and rules_of(definition))
+
+
+def find_budget(definition: Definition) -> tuple[str, Budget] | None:
+    """Return a task's first budget, and the name of its check."""
+    return next(((name, e.budget) for name, e in definition.checks.items() if e.budget), None)
+
+
+def cost_of(definition: Definition, graded: Grade) -> int | None:
+    """Return the cost that a grade found for a task's first budget."""
+    found = find_budget(definition)
+    result = found and graded.checks.get(found[0])
+    return int(result.values[COST]) if result and result.values.get(COST) else None
+
+
+class LevelTry:
+    """One design, tested on copies of its lab. Everything here can raise TooMuchWork."""
+
+    def __init__(self, task: Task, start: Snapshot, final: Snapshot) -> None:
+        self.task, self._start, self._final = task, start, final
+        self.survival = Survival(rules_of(task.definition), final, records_setup=True)
+
+    @cached_property
+    def grade(self) -> Grade:
+        """The grade that a check would give."""
+        return grade(self.task, self._start, self._final, survival=self.survival)
+
+    @cached_property
+    def trials(self) -> list[Trial]:
+        """Every failure that could be played, even after the first defeat. There are none if an app is broken."""
+        plan = self.survival.prepared[1]
+        if any(each.broken for each in plan.apps):
+            return []
+        trials = map(self.survival.run_trial, plan.failures)
+        return [each for each in trials if not each.result.why_not_tested]
+
+    def choose_trial(self, opening: Disaster) -> Trial | None:
+        """Return the worst trial. If all are survived, return the opening disaster, wherever its app runs now."""
+        world = self.survival.prepared[0].thaw().world
+        hosts = [world.machines.get(pod.spec.node_name) for pod in pods_of(world, opening.app)]
+        places = {place for each in hosts if each for place in (each.name, each.zone)}
+
+        def rank(trial: Trial) -> tuple[int, ...]:
+            failure = trial.failure
+            is_hit = failure.kind not in (NODE, ZONE) or not places.isdisjoint(
+                failure.title.params.values()
+            )
+            harm = trial.result.status == FAILED, trial.is_stuck, trial.lost
+            return (*harm, failure.kind == opening.kind, is_hit, failure.id == opening.failure)
+
+        return max(self.trials, key=rank, default=None)
+
+    def find_disaster(self) -> Disaster:
+        """Return what later tries are compared with, if this is the untouched lab."""
+        worst, losses = self.choose_trial(Disaster()), dict[str, int]()
+        for each in self.trials:
+            losses[each.failure.kind] = max(each.lost, losses.get(each.failure.kind, 0))
+        if worst is None:
+            return Disaster()
+        cells = (pair for each in self.trials for pair in each.result.cells.items())
+        victims = sorted({key for key, cell in cells if cell.status == FAILED})
+        return Disaster(worst.failure.id, worst.failure.kind, worst.worst[0].key, victims, losses)
+
+    def replay(self, trial: Trial) -> TrialPlayback:
+        """Play one of the trials again for the page."""
+        lead = sum(not is_wait(line) for line in self.task.definition.chaos.during)
+        return TrialPlayback(self.survival.prepared[0], trial, lead)

@@ -1,0 +1,13 @@
+"""Limits for Why?, the rematch and survival."""
+
+OUTAGE_JOBS_PER_HOUR = 240
+"""Stories, rematches and tries that one link, or one learner in survival, can ask for."""
+
+OUTAGE_RESULT_KEPT_S = 600
+"""A result only has to last until its page fetches it."""
+
+STORY_SUBJECT_LENGTH_MAX = 400
+"""A kind, a namespace and the longest name that an object can have."""
+
+LEVEL_MOVE_BYTES_MAX = 4_000
+"""A request from a survival level's stage, which is stored with its job. The page's have about 300 bytes."""

@@ -1,0 +1,61 @@
+"""Results that a worker computes. A job leaves one in Redis, and the page repeats its request until it's there."""
+
+import gzip
+from collections.abc import Callable
+
+import msgspec
+from django.http import HttpResponse, JsonResponse
+from django.utils.translation import get_language, gettext, override
+
+from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
+from clusterlab.jobs import queues
+from clusterlab.jobs.models import Job
+from clusterlab.loop import limits
+from clusterlab.runtime import keys
+from simulation.kernel.reasons import Reason, Refused
+from simulation.kernel.records import Json
+from simulation.scenarios.runner import TooMuchWork
+from simulation.why.sentences import put_into_words
+
+
+def refuse(text: str, status: int) -> HttpResponse:
+    """Return an error that the page shows."""
+    return JsonResponse({"error": text}, status=status)
+
+
+def respond(actor: str, request: tuple[object, ...], enqueue: Callable[[str], Job]) -> HttpResponse:
+    """Return a request's result, or 202 and its place in the queue.
+
+    enqueue: queues the job, with the name that it has to publish under as its ID. Only the first request calls it.
+    """
+    name = queues.id_of("loop", *request, get_language())
+    # A job is deleted once its result is saved, so look for the job first.
+    job = queues.find(name)
+    if content := keys.connection().get(_key(name)):
+        return HttpResponse(content, "application/json", headers={"Content-Encoding": "gzip"})
+    if job is None:
+        if not try_consume_as(actor, "outage", limits.OUTAGE_JOBS_PER_HOUR):
+            return refuse(
+                gettext("You’ve run too many tests this hour. Try again later."), TOO_MANY
+            )
+        job = enqueue(name)
+    if job.error:
+        return refuse(gettext("The replay failed because of an error on the server."), 500)
+    return JsonResponse({"place": queues.place_of(job)}, status=202)
+
+
+def publish(name: str, language: str, compute: Callable[[], Json]) -> None:
+    """Save a result as gzipped JSON, or else the reason why there is none."""
+    with override(language):
+        try:
+            result = compute()
+        except TooMuchWork:
+            result = {"error": put_into_words(Reason("chaos-too-much-work"), gettext)}
+        except Refused as refused:
+            result = {"error": put_into_words(refused.reason, gettext)}
+    content = gzip.compress(msgspec.json.encode(result), compresslevel=3)
+    keys.connection().set(_key(name), content, ex=limits.OUTAGE_RESULT_KEPT_S)
+
+
+def _key(name: str) -> str:
+    return keys.recording(f"outage:{name}")

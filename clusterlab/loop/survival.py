@@ -1,0 +1,130 @@
+"""A survival level's stage: plays the opening disaster, judges a try, and tells its story. All of it runs on copies."""
+
+from typing import Annotated, Literal
+
+import msgspec
+from django.http import HttpRequest, HttpResponse
+from django.utils.translation import get_language, gettext
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_POST
+
+from clusterlab.content.tasks.level import Disaster, LevelTry
+from clusterlab.jobs.kinds import job
+from clusterlab.jobs.models import INTERACTIVE, Job
+from clusterlab.labs.client_json import decode_json
+from clusterlab.lessons import solutions
+from clusterlab.loop import limits, results
+from clusterlab.loop.survival_report import describe_try
+from clusterlab.practice import actions, attempts, snapshots, survival_path
+from clusterlab.practice.models import AttemptTask, SavedWork
+from clusterlab.practice.snapshots import Cutoff
+from simulation.kernel.reasons import Refused
+from simulation.kernel.records import Json
+from simulation.scenarios.runner import Snapshot
+from simulation.why.story import describe_story
+
+Count = Annotated[int, msgspec.Meta(ge=0)]
+
+
+class Move(msgspec.Struct):
+    """A request from the stage. The page repeats it, with the same ID, until the result is ready."""
+
+    id: str
+    do: Literal["opening", "try", "why"]
+    disaster: Disaster = Disaster()
+    """What the opening returned. It only affects the wording, and which of several wins is played."""
+    moment: tuple[Count, Count] | None = None
+    """For Why?, the journal position and the lab time that a try returned. The opening has none."""
+
+
+@never_cache
+@require_POST
+def play(request: HttpRequest, id: str, number: int) -> HttpResponse:
+    """Return the result of a move, or 202 while a worker computes it."""
+    attempt = attempts.find_attempt(request, id)
+    row = attempts.find_row(attempt, number)
+    try:
+        move = decode_json(request.body, Move)
+        _require_open(row, move)
+    except msgspec.DecodeError as problem:
+        return results.refuse(str(problem), 400)
+    except actions.Refusal as refusal:
+        return results.refuse(str(refusal), refusal.status)
+    owner, lab = f"person-{attempt.person_id}", row.link.lab_id
+    text, is_protected = msgspec.json.encode(move).decode(), bool(_why_protected(row))
+
+    def enqueue(name: str) -> Job:
+        cutoff = msgspec.msgpack.encode(_find_cutoff(lab, move)).hex()
+        arguments = name, row.pk, text, cutoff, is_protected, get_language()
+        return work.enqueue(*arguments, id=name, owner=owner)
+
+    return results.respond(owner, (work.name, lab, text, is_protected), enqueue)
+
+
+def _why_protected(row: AttemptTask) -> str:
+    return solutions.why_protected(row.attempt.person_id, row.task)
+
+
+def _require_open(row: AttemptTask, move: Move) -> None:
+    actions.require_no_exam(row.attempt.person)
+    if not attempts.is_on_stage(row):
+        raise actions.Refusal(
+            gettext("Only a survival challenge in Practice can be played here."), 403
+        )
+    if row.attempt.finished_at:
+        raise actions.Refusal(gettext("This attempt has ended."))
+    if row.link is None:
+        raise actions.Refusal(gettext("This task's lab isn't ready yet. Try again in a moment."))
+    if move.do == "why" and (reason := _why_protected(row)):
+        raise actions.Refusal(reason, 403)
+    if len(msgspec.json.encode(move)) > limits.LEVEL_MOVE_BYTES_MAX:
+        raise actions.Refusal(
+            gettext("ClusterLab couldn't read that request. Reload the page and try again."), 400
+        )
+
+
+def _find_cutoff(lab: str, move: Move) -> Cutoff | None:
+    """Return where the work to play ends, or None for the lab as the level opened."""
+    if move.do == "try":
+        return snapshots.take_cutoff(lab)
+    if move.do == "opening" or move.moment is None:
+        return None
+    now, (seq, at) = snapshots.take_cutoff(lab), move.moment
+    return Cutoff(lab, min(seq, now.seq), min(at, now.at), [])
+
+
+@job("loop.survival", INTERACTIVE)
+def work(name: str, pk: int, move: str, cutoff: str, is_protected: bool, language: str) -> None:
+    """Play a move, and save a win."""
+    parsed = msgspec.json.decode(move, type=Move)
+    end = msgspec.msgpack.decode(bytes.fromhex(cutoff), type=Cutoff | None)
+    results.publish(name, language, lambda: _play(pk, parsed, end, is_protected))
+
+
+def _play(pk: int, move: Move, cutoff: Cutoff | None, is_protected: bool) -> Json:
+    saved = SavedWork.objects.filter(task=pk).select_related("task__attempt").first()
+    if saved is None or (cutoff and cutoff.lab != saved.task.link.lab_id):
+        raise Refused("why-level-reset")
+    row, start = saved.task, saved.start_snapshot
+    final = (
+        Snapshot.temporary(snapshots.rebuild(cutoff, saved)[0]) if cutoff else _unprotected(start)
+    )
+    level = LevelTry(row.task, start, final)
+    disaster = move.disaster if cutoff else level.find_disaster()
+    if move.do == "why":
+        trial = level.choose_trial(disaster)
+        return {"steps": describe_story(level.replay(trial).tell_story() if trial else [], gettext)}
+    report = describe_try(level, disaster, is_opening=not cutoff, is_protected=is_protected)
+    if cutoff is None:
+        return report | {"disaster": disaster}
+    if level.grade.has_passed:
+        survival_path.save_win(row, level.grade)
+    moment = cutoff.seq + len(cutoff.waiting), cutoff.at
+    return report | {"moment": moment, "next": survival_path.next_level(row.attempt.person)}
+
+
+def _unprotected(start: Snapshot) -> Snapshot:
+    """Return the opening lab as the grader gets it. The report leaves out whatever is protected."""
+    lab = start.thaw()
+    lab.sessions.state.is_protected = msgspec.UNSET
+    return Snapshot.temporary(lab)

@@ -1,0 +1,137 @@
+"""Puts a try at a survival level into words, in the active language."""
+
+from django.utils.translation import get_language, gettext
+
+from clusterlab.content.tasks.causes import keep_symptoms
+from clusterlab.content.tasks.check_text import describe_budget, describe_checks
+from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of, find_budget
+from clusterlab.content.texts import to_plain_text
+from simulation.chaos.report import FAILED, NODE, ZONE
+from simulation.chaos.wording import Wording
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json
+from simulation.projection.frame import CAUSES
+from simulation.rematch.match import WON, compare
+from simulation.rematch.playback import describe_losses
+from simulation.rematch.trial import Trial
+from simulation.why.sentences import put_into_words
+from simulation.why.steps import say
+
+LOST, OVER_BUDGET, DISALLOWED = "lost", "over-budget", "disallowed"
+Verdict = tuple[str, str, str]
+"""The outcome, a headline, and the reason for it."""
+
+
+def describe_try(
+    level: LevelTry, disaster: Disaster, *, is_opening: bool, is_protected: bool
+) -> Json:
+    """Return the verdict, every trial's result, and the recording of the one that the verdict is about."""
+    trial = level.choose_trial(disaster)
+    if is_opening and trial:
+        title = Wording(gettext).sentence(trial.failure.title)
+        values = {"failure": title, "count": f"{trial.lost:,}"}
+        outcome, headline, detail = (
+            LOST,
+            gettext("%(failure)s: %(count)s requests fail.") % values,
+            "",
+        )
+    else:
+        outcome, headline, detail = _judge(level, trial, disaster, is_protected)
+    report: Json = {
+        "outcome": outcome,
+        "headline": headline,
+        "detail": detail,
+        "cost": None if is_opening else cost_of(level.task.definition, level.grade),
+        "trials": [_describe_trial(each) | {"is_played": each is trial} for each in level.trials],
+    }
+    if trial is None:
+        return report
+    playback, recorder = level.replay(trial), level.survival.setup_recorder
+    overload = None if is_protected else playback.explain_overload()
+    recordings = {"recording": playback.recording} | (
+        {"setup": recorder.finish()} if recorder else {}
+    )
+    if is_protected:
+        recordings = {name: each.without(CAUSES) for name, each in recordings.items()}
+    return (
+        report | playback.describe() | recordings | {"demand": _words(overload) if overload else ""}
+    )
+
+
+def _describe_trial(trial: Trial) -> Json:
+    failure, title = trial.failure, Wording(gettext).sentence(trial.failure.title)
+    names = {NODE: "{node}", ZONE: gettext("Zone {zone}")}
+    return describe_losses(trial) | {
+        "kind": failure.kind,
+        "title": title,
+        "name": names[failure.kind].format_map(failure.title.params)
+        if failure.kind in names
+        else title,
+        "is_survived": trial.result.status != FAILED,
+    }
+
+
+def _judge(level: LevelTry, trial: Trial | None, disaster: Disaster, is_protected: bool) -> Verdict:
+    """A broken rule decides first, then the trials, and then the budget."""
+    definition, graded = level.task.definition, level.grade
+    shown = keep_symptoms(level.task, graded) if is_protected else graded
+    findings = {
+        each["id"]: to_plain_text(each["found"])
+        for each in describe_checks(level.task, shown, get_language())
+        if each["passed"] is False
+    }
+    checks = {name: definition.checks.get(name) for name in findings}
+    for name, check in checks.items():
+        if check and not check.points and not check.budget:
+            # A rule without near misses only reports a value, which needs the rule beside it.
+            rule = (
+                ""
+                if check.near
+                else f"{to_plain_text(level.task.texts[get_language()].checks[name].text[0])} "
+            )
+            return (
+                DISALLOWED,
+                gettext("That breaks one of this challenge’s rules."),
+                rule + findings[name],
+            )
+    if trial and trial.result.status == FAILED:
+        return _explain_loss(trial, disaster, is_protected)
+    for name, check in checks.items():
+        if not check or not check.budget:
+            return (
+                DISALLOWED,
+                gettext("Your apps have to work on a normal day, too."),
+                findings[name],
+            )
+    budget, cost = find_budget(definition), cost_of(definition, graded)
+    if not graded.has_passed:
+        return (
+            OVER_BUDGET,
+            gettext("It survived, but it’s over budget."),
+            gettext("What could you do without?"),
+        )
+    assert trial is not None
+    app = next((e.name for e in trial.apps if e.key == disaster.app), trial.apps[0].name)
+    headline = _words(say("survived" if trial.lost_to_cluster else "no-loss", app=app))
+    excuse = [_words(say("cluster-loss", count=trial.lost_to_cluster))] * bool(
+        trial.lost_to_cluster
+    )
+    praise = [describe_budget(budget[1], cost, True)["verdict"]] if budget else []
+    return WON, headline, " ".join(excuse + praise)
+
+
+def _explain_loss(trial: Trial, disaster: Disaster, is_protected: bool) -> Verdict:
+    app, cell = max(
+        ((each, trial.result.cells[each.key]) for each in trial.apps),
+        key=lambda pair: (pair[1].status == FAILED, pair == trial.worst),
+    )
+    outcome = compare(disaster.losses.get(trial.failure.kind, 0), trial)
+    if outcome == WON or (app.key not in disaster.victims and not trial.is_stuck):
+        headline = gettext("%(app)s didn’t survive this failure.") % {"app": app.name}
+    else:
+        headline = _words(say(outcome, app=app.name))
+    return LOST, headline, "" if is_protected else _words(cell.causes[0])
+
+
+def _words(reason: Reason) -> str:
+    return put_into_words(reason, gettext)

@@ -1,0 +1,80 @@
+"""Replays a trial for the page, which plays it up to the moment that decides it."""
+
+from simulation.chaos.apps import is_live, pods_of
+from simulation.chaos.report import DRAIN, ROLLOUT, TRAFFIC
+from simulation.chaos.trial import replay_failure
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json
+from simulation.kernel.units import MINUTE, SECOND, Duration
+from simulation.kube.network.traffic.failures import OVERLOADED
+from simulation.kube.world import World
+from simulation.rematch.trial import Trial
+from simulation.scenarios.runner import Snapshot
+from simulation.trace.history import History, Playback
+from simulation.trace.replay import Journaled
+from simulation.why.steps import Step, say
+from simulation.why.story import tell_latest_story
+
+DECIDED = {DRAIN: 5 * SECOND, ROLLOUT: 10 * SECOND, TRAFFIC: 5 * MINUTE}
+"""When a win is plain to see: the failure is at its worst, and no replacement hides which pods are serving."""
+NOTICED = 70 * SECOND
+"""The same for a lost node or zone."""
+
+
+class TrialPlayback:
+    """A trial that was played again and recorded. Every method can raise TooMuchWork."""
+
+    def __init__(self, start: Snapshot, trial: Trial, lead: int = 0) -> None:
+        """`lead` is the number of commands, apart from waits, that only set the scene for the failure."""
+        recorder = replay_failure(start, trial.failure, trial.result, ["problems"])
+        self.trial, self.recording = trial, recorder.finish()
+        self._history = History(start, [Journaled(*each) for each in recorder.journal])
+        self._start = self.recording.frames[0][0]
+        self.struck_ms = self.recording.commands[lead][0] - self._start
+        """When the failure itself begins."""
+
+    @property
+    def decisive_ms(self) -> Duration:
+        """The moment that shows best why the trial went as it did."""
+        spans = self.trial.failing
+        for start, end in spans:
+            if end > self.struck_ms:
+                return (max(start, self.struck_ms) + end) // 2
+        if spans:
+            return sum(spans[0]) // 2
+        return self.struck_ms + DECIDED.get(self.trial.failure.kind, NOTICED)
+
+    def describe(self) -> Json:
+        """Return what the page needs to play it."""
+        return {"recording": self.recording, "decisive_ms": self.decisive_ms}
+
+    def explain_overload(self) -> Reason | None:
+        """Return the worst app's demand and capacity at the decisive moment, if that's why it fails."""
+        if not self.trial.failing:
+            return None
+        app, world = self.trial.worst[0], self._decisive_world()
+        rates = [world.traffic.state.routes[name].rates for name in app.routes]
+        pods = sum(is_live(world, each) for each in pods_of(world, app.key))
+        errors = {error for each in rates for error, rate in each.failed.items() if rate}
+        if not pods or errors != {OVERLOADED}:
+            return None
+        demand, served = sum(e.total() for e in rates), sum(e.ok + e.slow for e in rates)
+        return say(
+            "demand", app=app.name, rps=round(demand / 1000), each=round(served / pods / 1000)
+        )
+
+    def tell_story(self) -> list[Step]:
+        """Return the steps of Why?."""
+        playback = Playback(self._history)
+        first_entry = playback.lab.world.ledger.next_id
+        return tell_latest_story(
+            self._history, playback.play_to(self.recording.frames[-1][0]), first_entry
+        )
+
+    def _decisive_world(self) -> World:
+        return Playback(self._history).play_to(self._start + self.decisive_ms).world
+
+
+def describe_losses(trial: Trial) -> Json:
+    """Return a trial's bar: how many requests failed, and when."""
+    return {"lost": trial.lost, "failing": trial.failing}

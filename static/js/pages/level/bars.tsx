@@ -1,0 +1,75 @@
+// What a survival level has below its picture: the budget, its buttons, and the result of each trial.
+
+import type { ComponentChildren, VNode } from "preact";
+import { Button } from "../../ui/button.tsx";
+import { t } from "../../words.js";
+import type { LabSession } from "../../workspace/lab/session.ts";
+import styles from "./level.module.css";
+import type { Budget, TrialResult } from "./types.ts";
+
+/** The track has this much room beyond the budget. */
+const SCALE = 1.25;
+
+export function BudgetMeter({ budget: { limit, best, unit }, cost }: { budget: Budget; cost?: number | null }): VNode {
+  const amount = (value: number) => String(unit === "cpu" ? value / 1_000 : value);
+  const numbers = { cost: typeof cost === "number" ? amount(cost) : "…", limit: amount(limit) };
+  const share = (value: number) => `${(100 * value) / Math.max(SCALE * limit, cost ?? 0)}%`;
+  return (
+    <div id="budget" class={styles.budget} data-over={(cost ?? 0) > limit || undefined}>
+      <b class={styles.wide}>{t("Budget")}</b>
+      <span class={styles.track} aria-hidden="true">
+        <i style={{ width: share(cost ?? 0) }} />
+        <i style={{ left: share(best) }} />
+        <i style={{ left: share(limit) }} />
+      </span>
+      <span class={styles.amount}>
+        {unit === "cpu" ? t("{cost} of {limit} cores", numbers) : t("{cost} of {limit} workers", numbers)}
+      </span>
+      <small>{t("Best known: {cost}", { cost: amount(best) })}</small>
+    </div>
+  );
+}
+
+export function LevelBar({
+  session,
+  meter,
+  children,
+}: {
+  session: LabSession;
+  meter: ComponentChildren;
+  children: ComponentChildren;
+}): VNode {
+  const isOpen = session.panel === "terminal";
+  return (
+    <section id="controls" class={styles.bar} aria-label={t("Challenge")}>
+      {meter}
+      {children}
+      <Button
+        data-opens="terminal"
+        aria-expanded={isOpen}
+        onClick={() => session.tools.choose(isOpen ? "" : "terminal", true)}
+      >
+        {t("Terminal")}
+      </Button>
+    </section>
+  );
+}
+
+export function TrialList({ trials, meter }: { trials: TrialResult[]; meter: ComponentChildren }): VNode {
+  return (
+    <div class={styles.summary}>
+      {meter}
+      <ul id="trials" aria-label={t("Failures tested")}>
+        {trials.length > 1 &&
+          trials.map(({ title, name, is_survived: isSurvived, is_played: isPlayed }) => (
+            <li key={title} title={title} data-survived={isSurvived} aria-current={isPlayed}>
+              <span role="img" aria-label={isSurvived ? t("Survived") : t("Failed")}>
+                {isSurvived ? "✓" : "✕"}
+              </span>{" "}
+              {name}
+            </li>
+          ))}
+      </ul>
+    </div>
+  );
+}

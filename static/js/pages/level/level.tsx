@@ -1,0 +1,214 @@
+// A survival level is the free lab's loop: watch the disaster, see why, change the design, and break it again.
+
+import type { ComponentChildren, VNode } from "preact";
+import type { Turn } from "../../core/input-queue.ts";
+import { sendAndWait } from "../../core/requests.ts";
+import { phone } from "../../core/screen.ts";
+import { tracked } from "../../core/signals.ts";
+import { Button } from "../../ui/button.tsx";
+import { say } from "../../ui/notice.ts";
+import { captionOf } from "../../views/stage/caption/caption.ts";
+import type { Caption } from "../../views/stage/model/scene.ts";
+import type { CaptionAction } from "../../views/stage/view.ts";
+import { t } from "../../words.js";
+import type { LabSession } from "../../workspace/lab/session.ts";
+import { Loop } from "../../workspace/loop/loop.ts";
+import type { Narrator } from "../../workspace/loop/narrator.ts";
+import { ResultBar } from "../../workspace/loop/result-bar.tsx";
+import { type RecordedTrial, Trial } from "../../workspace/loop/trial.ts";
+import { TryButton } from "../../workspace/loop/try-button.tsx";
+import { type Step, Why } from "../../workspace/loop/why.tsx";
+import type { Attempt } from "../task/attempt.ts";
+import { BudgetMeter, LevelBar, TrialList } from "./bars.tsx";
+import type { LevelData, Report } from "./types.ts";
+
+type Picture = Narrator["picture"];
+
+const caption = (level: Caption["level"], happened: string, next = ""): Caption => ({
+  level,
+  happened,
+  next,
+  claims: [],
+});
+
+export class Level implements Narrator {
+  readonly loop: Loop;
+  /** The rules take the picture's place, so that they can be read beside the terminal. */
+  @tracked accessor showsRules = false;
+  /** The trial on screen. */
+  @tracked accessor #shown: { trial: Trial; report: Report } | null = null;
+  /** The last result. Its numbers help with the next try. */
+  @tracked accessor #latest: Report | null = null;
+  /** The cluster can't be changed before its disaster has played. */
+  @tracked accessor #isOpening: boolean;
+  #opening?: Report;
+  readonly #openingRequest: Promise<void>;
+
+  constructor(
+    private readonly url: string,
+    private readonly session: LabSession,
+    private readonly attempt: Attempt,
+    private readonly data: LevelData,
+  ) {
+    this.loop = session.loop = new Loop(session);
+    this.loop.rematch = this;
+    this.#isOpening = !this.#hasCommands;
+    this.#openingRequest = this.loop.wait("opening", (turn) => this.#open(turn));
+  }
+
+  get picture(): Picture {
+    const { goal } = this.data;
+    if (!this.#shown && this.#isOpening)
+      return { caption: caption("", goal), captionActions: () => [], controls: null };
+    if (!this.#shown) return this.#preparation();
+    const { trial, report } = this.#shown;
+    const { store } = this.session.lab;
+    const still = { controls: null, captionActions: () => [] };
+    const played = report.trials.find((each) => each.is_played)!;
+    if (trial.isSettingUp) return { ...still, caption: caption("", t("First, the pods settle in for a normal day.")) };
+    if (!trial.isOver) return { ...still, caption: caption(captionOf(store).level && "warn", `${played.title}…`) };
+    const why = store.isProtected || played.is_survived ? [] : [this.#whyButton(report)];
+    if (report === this.#opening) {
+      const actions = phone.matches ? why : [...why, { ...this.#retryButton(report), isMain: true }];
+      return {
+        ...still,
+        caption: caption("bad", report.headline, report.demand || goal),
+        captionActions: () => actions,
+      };
+    }
+    const isWon = report.outcome === "won";
+    const isDearer = report.cost !== null && report.cost > this.data.budget!.best;
+    const again = { label: isDearer ? t("Try for less") : t("Try another way"), onClick: () => this.#prepare() };
+    return {
+      ...still,
+      caption: caption(isWon ? "ok" : report.outcome === "lost" ? "bad" : "warn", report.headline, report.detail),
+      captionActions: () => (isWon ? [again] : why),
+    };
+  }
+
+  bar(): ComponentChildren {
+    const { session, data } = this;
+    const liveCost = data.budget && session.lab.store.live.cost?.[data.budget.unit]?.amount;
+    const meter = (cost?: number | null) => data.budget && <BudgetMeter budget={data.budget} cost={cost} />;
+    if (!this.#shown || this.#shown.report === this.#opening)
+      return (
+        <LevelBar session={session} meter={meter(liveCost)}>
+          {this.#mainButton()}
+          <Button aria-expanded={this.showsRules} onClick={() => (this.showsRules = !this.showsRules)}>
+            {t("Rules")}
+          </Button>
+        </LevelBar>
+      );
+    const { trial, report } = this.#shown;
+    const played = report.trials.find((each) => each.is_played)!;
+    const [before] = (this.#opening?.trials ?? [])
+      .filter(({ kind }) => kind === played.kind)
+      .sort((a, b) => b.lost - a.lost);
+    const next = report.outcome === "won" ? report.next! : null;
+    return (
+      <>
+        <TrialList trials={trial.isOver ? report.trials : []} meter={meter(report.cost)} />
+        <ResultBar trial={trial} tries={[before, played]} next={next} onRetry={() => this.#prepare()} />
+      </>
+    );
+  }
+
+  get #hasCommands(): boolean {
+    return this.attempt.state.tasks[0].has_commands;
+  }
+
+  /** The goal stays, but it never hides trouble in the lab. */
+  #preparation(): Picture {
+    const { attempt, session, data } = this;
+    const { store } = session.lab;
+    const live = captionOf(store);
+    const isTrouble = !store.isProtected && (live.level === "warn" || live.level === "bad");
+    const advice = this.#hasCommands ? t("When you’re ready, break it again.") : t("What would you change?");
+    const report = this.#latest;
+    const note = report?.outcome === "disallowed" ? report.detail : report?.demand || advice;
+    const hint = {
+      label: t("Hint"),
+      isBusy: attempt.pending.includes("hint"),
+      onClick: async () => (attempt.state.hints.length || (await attempt.act("hint"))) && session.showTab("hints"),
+    };
+    return {
+      hidesFaults: true,
+      caption: caption(
+        isTrouble ? live.level : "",
+        data.goal,
+        isTrouble ? live.happened : session.panel === "hints" ? "" : note,
+      ),
+      captionActions: () => (hasHints(attempt, session) ? [hint] : []),
+    };
+  }
+
+  /** A phone's caption only has room for links, so the way on from the disaster is in the bar. */
+  #mainButton(): VNode | null {
+    const { loop } = this;
+    if (this.#shown?.trial.isOver && phone.matches)
+      return (
+        <Button look="filled" data-rematch onClick={() => this.#prepare()}>
+          {t("Try to prevent it")}
+        </Button>
+      );
+    if (this.#isOpening || this.#shown) return null;
+    return (
+      <TryButton loop={loop} isReady={this.#hasCommands} onClick={() => loop.wait("try", (turn) => this.#try(turn))} />
+    );
+  }
+
+  #retryButton(report: Report): CaptionAction {
+    return {
+      label: report === this.#opening ? t("Try to prevent it") : t("Try again"),
+      onClick: () => this.#prepare(),
+    };
+  }
+
+  #whyButton(report: Report): CaptionAction {
+    const { loop } = this;
+    const explain = async (turn: Turn) => {
+      const body = { do: "why", moment: report.moment, disaster: this.#opening?.disaster };
+      const { steps } = await loop.ask<{ steps: Step[] }>(turn, this.url, body);
+      if (this.#shown?.report !== report) return;
+      if (!steps.length) return say(t("There are no steps to replay for this."));
+      const withoutEvidence = steps.map((step) => ({ ...step, evidence: undefined }));
+      new Why(loop, withoutEvidence, this.#retryButton(report)).start();
+    };
+    return { label: t("Why?"), isBusy: loop.awaited === "why", onClick: () => loop.wait("why", explain) };
+  }
+
+  /** Someone who comes back to their work has seen the disaster, but their tries are still compared with it. */
+  async #open(turn: Turn): Promise<void> {
+    turn.stepAside();
+    try {
+      this.#latest = this.#opening = await sendAndWait<Report>(this.url, { do: "opening" });
+      if (this.#isOpening && turn.isLatest) this.#play(this.#opening);
+    } finally {
+      this.#isOpening = false;
+    }
+  }
+
+  async #try(turn: Turn): Promise<void> {
+    await this.attempt.editor?.save();
+    await this.#openingRequest;
+    const report = await this.loop.ask<Report>(turn, this.url, { do: "try", disaster: this.#opening?.disaster });
+    if (!turn.isLatest) return say(t("You did something else during the test. When you’re ready, break it again."));
+    this.#latest = report;
+    this.#play(report);
+  }
+
+  #play(report: Report): void {
+    if (!report.recording) return say(report.headline);
+    this.showsRules = false;
+    const shown = (this.#shown = { trial: new Trial(this.session, report as RecordedTrial), report });
+    shown.trial.play(() => (this.#shown = null));
+  }
+
+  #prepare(): void {
+    this.showsRules = false;
+    this.session.actions.look(null);
+  }
+}
+
+export const hasHints = ({ state }: Attempt, { lab }: LabSession): boolean =>
+  !lab.store.isProtected && state.hints.length + state.hints_left > 0 && !state.hints_withheld;

@@ -1,0 +1,99 @@
+// Plays a trial in the lab's picture, up to the moment that decides it. See simulation/rematch/playback.py.
+
+import { batch, effect } from "@preact/signals";
+import { FrameCursor, foldFrames, type Recording } from "../../core/frame-cursor.ts";
+import type { Moment } from "../../core/past.ts";
+import { prefersReducedMotion } from "../../core/reduced-motion.ts";
+import type { LabSession } from "../lab/session.ts";
+
+/** The lab before the failure stays for this long, and so does the first effect of each command. */
+const HOLD_MS = 1_200;
+const FRAME_MS = 160;
+/** All the other frames together. */
+const PASSING_MS_MAX = 4_000;
+const MOVE_MS = 400;
+
+export interface Losses {
+  lost: number;
+  /** When requests failed, counted from the start of the trial. */
+  failing: [start: number, end: number][];
+}
+
+export interface RecordedTrial {
+  recording: Recording;
+  decisive_ms: number;
+  /** What a survival level does before every trial. */
+  setup?: Recording;
+}
+
+const placesOf = ({ state }: Moment): string =>
+  Object.entries(state.pod ?? {})
+    .map(([key, { node }]) => key + node)
+    .join();
+
+/** Return the moments at which pods came or went, and the one before. There are none if no pod moved. */
+function listMoves(setup?: Recording): Moment[] {
+  const moments = foldFrames(setup?.frames ?? []);
+  const moves = moments.filter((each, index) => !index || placesOf(each) !== placesOf(moments[index - 1]));
+  return moves.length > 1 ? moves : [];
+}
+
+export class Trial extends FrameCursor {
+  readonly lengthMs: number;
+  readonly #moments: Moment[];
+  readonly #moves: number;
+
+  constructor(
+    private readonly session: LabSession,
+    { recording: { frames, commands }, decisive_ms, setup }: RecordedTrial,
+  ) {
+    super();
+    const [[start]] = frames;
+    const moves = listMoves(setup);
+    const shown = foldFrames(frames.filter(([at], index) => index < 2 || at <= start + decisive_ms));
+    const isHeld = (index: number) =>
+      !index || commands.some(([at]) => shown[index - 1].at <= at && at < shown[index].at);
+    const passingMs = Math.min(FRAME_MS, PASSING_MS_MAX / shown.length);
+    this.durations = [
+      ...moves.map((_, index) => (index ? Math.min(MOVE_MS, PASSING_MS_MAX / moves.length) : HOLD_MS)),
+      ...shown.map((_, index) => (isHeld(index) ? HOLD_MS : passingMs)),
+    ];
+    this.#moments = [...moves, ...shown];
+    this.#moves = moves.length;
+    this.lengthMs = frames.at(-1)![0] - start;
+  }
+
+  get isOver(): boolean {
+    return this.index === this.lastIndex;
+  }
+
+  /** Whether the failure is still to come, because the test is moving pods. */
+  get isSettingUp(): boolean {
+    return this.index < this.#moves;
+  }
+
+  get elapsedMs(): number {
+    return this.isOver ? this.lengthMs : Math.max(0, this.#moments[this.index].at - this.#moments[this.#moves].at);
+  }
+
+  /** Take over the picture, until something returns to the present, such as a typed command. */
+  play(onLeave: () => void): void {
+    const { actions, tools, lab } = this.session;
+    batch(() => {
+      actions.view("nodes");
+      tools.show("");
+      lab.store.select(null);
+      this.seek(prefersReducedMotion() ? this.lastIndex : 0, true);
+    });
+    const stop = effect(() => {
+      if (lab.store.isPast) return;
+      stop();
+      this.close();
+      onLeave();
+    });
+  }
+
+  protected show(index: number): void {
+    this.session.lab.store.past.show(this.#moments[index]);
+  }
+}

@@ -1,0 +1,142 @@
+"""A survival level's stage: the opening disaster, tries and Why?, through the view and the real queue."""
+
+import gzip
+import json
+import secrets
+
+import pytest
+
+from clusterlab.courses import dates
+from clusterlab.courses.models import FOR_GRADE
+from clusterlab.practice import selection
+from clusterlab.runtime.models import JournalEntry
+from tests.support.server.assignments import Learner
+from tests.support.server.candidate import Candidate, run_jobs
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+FIRST, SECOND = "survive-any-node", "survive-the-lunch-rush"
+
+
+def scale(**apps):
+    return [f"kubectl scale deployment {app} --replicas={count}" for app, count in apps.items()]
+
+
+def post(learner, **move):
+    return learner.client.post(f"{learner.url}/1/play", {"id": "1"} | move, "application/json")
+
+
+def play(learner, do, **move):
+    move |= {"do": do, "id": secrets.token_hex(4)}
+    assert post(learner, **move).status_code == 202
+    run_jobs("tasks")
+    return json.loads(gzip.decompress(post(learner, **move).content))
+
+
+def tables_at_the_verdict(report):
+    tables, frames = {}, report["recording"]["frames"]
+    for at, delta in frames:
+        for table, key, _, row in delta if at <= frames[0][0] + report["decisive_ms"] else ():
+            tables.setdefault(table, {})[key] = row
+    return {name: {key: row for key, row in rows.items() if row} for name, rows in tables.items()}
+
+
+def test_a_level_opens_with_its_worst_failure_and_leaves_the_lab_alone():
+    learner = Candidate(task=FIRST).open()
+
+    opening = play(learner, "opening")
+
+    results = {each["name"]: (each["is_survived"], each["is_played"]) for each in opening["trials"]}
+    assert results == {
+        "worker-1": (True, False),
+        "worker-2": (False, True),
+        "worker-3": (True, False),
+    }
+    assert opening["headline"].startswith("worker-2 loses power")
+    assert tables_at_the_verdict(opening)["machine"]["worker-2"]["power"] == "off"
+    assert "pay" in " ".join(play(learner, "why")["steps"][0]["sentences"])
+    assert not JournalEntry.objects.exists()
+
+
+def test_a_verdict_is_about_the_pods_that_the_trial_moved():
+    learner = Candidate(task=SECOND).open()
+    disaster = play(learner, "opening")["disaster"]
+    learner.run(*scale(web=4))
+
+    report = play(learner, "try", disaster=disaster)
+
+    tables = tables_at_the_verdict(report)
+    [lost] = [name for name, row in tables["machine"].items() if row["power"] == "off"]
+    assert lost in [row["node"] for key, row in tables["pod"].items() if "/cart-" in key]
+    assert report["headline"] == "Better, but cart still lost requests."
+    assert report["demand"] == "cart got 100 requests a second, and each pod can serve 65."
+    assert "kubectl delete pods -l app" in [line for _, line in report["setup"]["commands"]]
+    learner.run(*scale(cart=3))
+    steps = play(learner, "why", moment=report["moment"], disaster=disaster)["steps"]
+    assert lost in steps[0]["sentences"][0]
+
+
+@pytest.mark.parametrize(
+    ("lines", "outcome", "said"),
+    [
+        (scale(pay=2), "over-budget", "over budget"),
+        (
+            [*scale(web=2, pay=2), "kubectl delete node worker-3"],
+            "disallowed",
+            "You removed worker-3",
+        ),
+        (scale(web=2, pay=0), "disallowed", "pay"),
+    ],
+)
+def test_a_verdict_says_when_the_budget_or_a_rule_decided(lines, outcome, said):
+    learner = Candidate(task=FIRST).open()
+    learner.run(*lines)
+
+    report = play(learner, "try")
+
+    assert report["outcome"] == outcome and said in report["headline"] + report["detail"]
+    assert report["next"] == FIRST
+
+
+def test_the_cheapest_win_is_saved_while_the_attempt_stays_open():
+    learner = Candidate(task=FIRST).open()
+
+    for web, cost in ((3, 1250), (2, 1000), (3, 1250)):
+        learner.run(*scale(web=web, pay=2))
+        report = play(learner, "try")
+        assert (report["outcome"], report["cost"], report["next"]) == ("won", cost, SECOND)
+    learner.act("reset")
+
+    page = learner.client.get("/tasks")
+    assert "Your best: 1000m" in page.text and not page.context["running"]
+    assert not learner.state()["is_finished"]
+
+
+def test_homework_keeps_its_own_page_and_hides_the_causes_in_practice():
+    practice = Candidate(task=SECOND).open()
+    student = Learner(purpose=FOR_GRADE, graded_since=dates.now(), items=[SECOND])
+    homework = student.start(SECOND).open()
+
+    reports = [play(practice, do) for do in ("opening", "try")]
+
+    assert post(homework, do="try").status_code == post(practice, do="why").status_code == 403
+    assert "level" not in homework.client.get(f"{homework.url}/1").context["page"]
+    for report in reports:
+        assert (report["outcome"], report["detail"], report["demand"]) == ("lost", "", "")
+        assert {"harm", "obstacle", "outage", "problem"}.isdisjoint(tables_at_the_verdict(report))
+
+
+def test_an_exam_closes_the_stage(monkeypatch):
+    monkeypatch.setattr(selection, "pick_exam", lambda person: [FIRST])
+    practice = Candidate(task=FIRST).open()
+    exam = Candidate("exam", client=practice.client).open()
+
+    assert [post(each, do="opening").status_code for each in (practice, exam)] == [403, 403]
+
+
+def test_a_stranger_and_a_malformed_move_are_refused():
+    learner, stranger = Candidate(task=FIRST).open(), Candidate(task=FIRST)
+    stranger.url = learner.url
+
+    assert post(stranger, do="try").status_code == 404
+    assert "$.moment" in post(learner, do="why", moment=[-1, 0]).json()["error"]
+    assert post(learner, do="try", disaster={"app": "x" * 5_000}).status_code == 400
