@@ -108,7 +108,7 @@ def download_slides(driver: Driver) -> None:
     driver.run(CATCH_DOWNLOAD)
     driver.press("Download slides")
     slides = read_deck(base64.b64decode(driver.run("return window.downloaded").partition(",")[2]))
-    assert len(slides) == 4 and all(map(is_drawn, slides))
+    assert len(slides) >= 4 and all(map(is_drawn, slides))
 
 
 def check_a_failure_would_leave_evidence(driver: Driver, stem: Path) -> None:

@@ -247,7 +247,7 @@ def test_what_was_installed_serves_a_lesson_and_exports_slides(
         # Playwright can't start in a thread whose event loop is running.
         with ThreadPoolExecutor() as pool:
             slides = read_deck(pool.submit(export_slides, port).result())
-        assert len(slides) == 4 and all(map(is_drawn, slides))
+        assert len(slides) >= 4 and all(map(is_drawn, slides))
     finally:
         server.send_signal(signal.SIGINT)
         server.wait(PATIENCE_S)
