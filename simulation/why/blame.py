@@ -64,7 +64,7 @@ def find_fault(survey: Survey, at: Instant, node: str = "", family: str = "") ->
     for action in reversed(survey.actions):
         kind = family_of(action) if severity_of(action.reason.key) == BAD else ""
         is_match = kind and family in ("", kind) and action.at <= at
-        if is_match and (not node or node in survey.nodes_of(action)):
+        if is_match and (not node or node in survey.nodes[action.id]):
             return action.id
     return UNKNOWN
 

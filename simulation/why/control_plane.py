@@ -25,7 +25,7 @@ def list_cues(thread: Thread) -> Iterator[Cue]:
     if elected and not lost and (cues := Election(thread, elected).list_cues()):
         yield from cues
         return
-    fault = survey.parts_of(thread.action)[-1]
+    fault = survey.parts[thread.action.id][-1]
     yield Cue("fault", fault.at, fault, _tell_fault, fault.at)
     if not lost:
         yield Cue("majority", fault.at, fault, _tell_quorum, fault.at)
@@ -129,7 +129,7 @@ class Election:
 
     def __init__(self, thread: Thread, elected: Entry) -> None:
         survey, self._elected = thread.survey, elected
-        self._action = survey.parts_of(thread.action)[-1]
+        self._action = survey.parts[thread.action.id][-1]
         self._winner, self._term = short_name(elected.subject), elected.reason.params["term"]
         self._ballots = [
             (kind, sender, receiver, sent, arrives, is_granted)

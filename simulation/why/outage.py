@@ -63,7 +63,7 @@ def weave(threads: list[Thread], main: Thread, left_out: int) -> Plot:
         plot += _list_fixes(threads)
     # The quorum explains the slow reaction that follows, so it comes right after the fault that lost it.
     in_order = sorted(
-        plot, key=lambda each: (each[1].since, each[1].phase in ("errors", "unnoticed"))
+        plot, key=lambda each: (each[1].since, each[1].phase in ("errors", "unnoticed", "waiting"))
     )
     return [*in_order, (main, ending.create_cue(main, start, left_out))]
 
@@ -121,19 +121,13 @@ def _find_help(thread: Thread, action: Entry) -> Entry | None:
 
 
 def _tell_fix(proof: Entry | None, scene: Scene) -> Line:
-    effects = (each for each in scene.survey.effects[scene.entry.id] if each.at <= scene.at)
-    placed = (
-        e for e in effects if e.reason.key == "pod-scheduled" and scene.thread.is_about_app(e)
-    )
-    details = [
-        say(
-            "pod-scheduled",
-            app=short_name(scene.survey.apps[e.subject]),
-            node=e.reason.params["node"],
-        )
-        for e in placed
-    ]
-    if proof and proof.reason.key == "pod-evicted" and proof.at <= scene.at:
-        details = [say("hastened", node=proof.reason.params["node"])]
-    sentences = [changes.describe_action(scene, "helped" if proof else "then"), *details[:1]]
-    return Line(sentences, scene.app_parts, scene.kubectl("get pods -o wide"))
+    effects = [each for each in scene.survey.effects[scene.entry.id] if each.at <= scene.at]
+    own = filter(scene.thread.is_about_app, effects)
+    placed, detail = next((each for each in own if each.reason.key == "pod-scheduled"), None), None
+    if proof and proof.reason.key == "pod-evicted" and proof in effects:
+        detail = say("hastened", node=proof.reason.params["node"])
+    elif placed:
+        app = short_name(scene.survey.apps[placed.subject])
+        detail = say("pod-scheduled", app=app, node=placed.reason.params["node"])
+    headline = changes.describe_action(scene, "helped" if proof else "then")
+    return Line([headline, detail], scene.app_parts, scene.kubectl("get pods -o wide"))

@@ -93,29 +93,16 @@ class Survey:
         playback.play_to(self.end)
         self._zones |= {name: each.zone for name, each in world.machines.items()}
         self._trace_origins()
-
-    @property
-    def actions(self) -> list[Entry]:
+        self.actions = [each[0] for each in self.effects.values()]
         """What people and real clients did, oldest first."""
-        return [each[0] for each in self.effects.values()]
+        self.parts = {n: [e for e in each if not e.causes] for n, each in self.effects.items()}
+        """The commands that make up each action."""
+        self.nodes = {number: self._find_nodes(parts) for number, parts in self.parts.items()}
+        """The machines that each fault or repair is about."""
 
     def can_show(self, entry: Entry) -> bool:
         """Return whether an entry is late enough to get a step."""
         return entry.at >= self._start and entry.id >= self._first_entry
-
-    def parts_of(self, action: Entry) -> list[Entry]:
-        """Return the commands that make up an action."""
-        return [each for each in self.effects[action.id] if not each.causes]
-
-    def nodes_of(self, action: Entry) -> list[str]:
-        """Return the machines that a fault or a repair is about."""
-        parts = self.parts_of(action)
-        ends = (str(each.reason.params.get(name, "")) for each in parts for name in ("a", "b"))
-        subjects = {f"Machine/{name.strip()}" for end in ends for name in end.split(",")}
-        subjects |= {each.subject for each in parts}
-        if action.subject.startswith("Pool/") and self.outage:
-            return list(self.outage.nodes)
-        return [n for n, zone in self._zones.items() if {f"Machine/{n}", f"Zone/{zone}"} & subjects]
 
     def hosts_before(self, app: str, at: Instant) -> list[str]:
         """Return the node of each of an app's ready pods, just before an instant."""
@@ -135,6 +122,14 @@ class Survey:
             return owner == app if app else is_any
         names = {entry.reason.params.get(e) for e in ("deployment", "target", "service", "name")}
         return not names.isdisjoint({short_name(app), short_name(service)})
+
+    def _find_nodes(self, parts: list[Entry]) -> list[str]:
+        if parts[0].subject.startswith("Pool/") and self.outage:
+            return list(self.outage.nodes)
+        ends = (str(each.reason.params.get(name, "")) for each in parts for name in ("a", "b"))
+        subjects = {f"Machine/{name.strip()}" for end in ends for name in end.split(",")}
+        subjects |= {each.subject for each in parts}
+        return [n for n, zone in self._zones.items() if {f"Machine/{n}", f"Zone/{zone}"} & subjects]
 
     def _trace_origins(self) -> None:
         last: Entry | None = None

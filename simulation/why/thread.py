@@ -16,7 +16,7 @@ class Thread:
     ) -> None:
         self.survey, self.action, self.tolls = survey, action, tolls
         self.app, self.service = app, service
-        self.nodes, self.effects = survey.nodes_of(action), survey.effects[action.id][1:]
+        self.nodes, self.effects = survey.nodes[action.id], survey.effects[action.id][1:]
         self.hosts = survey.hosts_before(app, action.at)
         """The node of each of the app's ready pods, just before the action."""
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from simulation.kernel.reasons import Reason
-from simulation.kernel.units import SECOND
+from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.faults.declaration import BAD
 from simulation.kube.faults.outages import PROXY_LAG
 from simulation.kube.store.ledger import Entry
@@ -23,7 +23,7 @@ def list_cues(thread: Thread) -> Iterator[Cue]:
     """Yield the steps that have happened so far."""
     survey, repairs = thread.survey, _find_repairs(thread)
     fault, lost = (
-        survey.parts_of(thread.action)[-1],
+        survey.parts[thread.action.id][-1],
         survey.outage.nodes if survey.outage else thread.nodes,
     )
     ends = {name: repairs[name].at if name in repairs else survey.end for name in thread.nodes}
@@ -43,24 +43,30 @@ def list_cues(thread: Thread) -> Iterator[Cue]:
     yield Cue("fault", fault.at, fault, _tell_fault, fault.at)
     yield from (errors := list(list_errors(thread)))
     silent = thread.first("lease-not-renewed") or fault
-    since = max([fault.at, *(e.since for e in errors if e.since < fault.at + PROXY_LAG)])
+
+    def after_errors(at: Instant, slack: Duration) -> Instant:
+        """A wait starts after the errors that come with it, so that they don't cut its phase short."""
+        return max([at, *(each.since for each in errors if each.since < at + slack)])
+
+    since = after_errors(fault.at, PROXY_LAG)
     if (last_moment := (noticed.at if noticed else end) - 1) > since:
         yield Cue("unnoticed", since, silent, _tell_unnoticed, (since + last_moment) // 2)
     if noticed:
         # A zone's workers are noticed over several seconds.
         at = noticed.at + ZONE_NOTICED if thread.nodes[1:] else None
-        yield Cue("waiting", noticed.at, noticed, _tell_waiting, at)
+        since = after_errors(noticed.at, ZONE_NOTICED if at else PROXY_LAG)
+        yield Cue("waiting", since, noticed, _tell_waiting, at)
     if evicted and not is_hastened(survey, evicted):
         yield Cue("replacing", evicted.at, evicted, _tell_replacing)
-    for repair in {each.id: survey.parts_of(each)[-1] for each in repairs.values()}.values():
+    for repair in {each.id: survey.parts[each.id][-1] for each in repairs.values()}.values():
         yield Cue("returning", repair.at, repair, _tell_repair, repair.at)
 
 
 def describe_fault(survey: Survey, entry: Entry) -> Reason:
     """Say what was done to a machine, a zone or a cable."""
     action, (key, params) = survey.origins[entry.id], (entry.reason.key, entry.reason.params)
-    if len(survey.parts_of(action)) > 1:
-        return say(f"{key}-several", nodes=", ".join(survey.nodes_of(action)))
+    if len(survey.parts[action.id]) > 1:
+        return say(f"{key}-several", nodes=", ".join(survey.nodes[action.id]))
     return say(key, **params) if f"why-{key}" in SENTENCES else entry.reason
 
 
@@ -76,7 +82,7 @@ def _find_repairs(thread: Thread) -> dict[str, Entry]:
     for each in thread.survey.actions:
         is_repair = family_of(each) == family_of(action) and severity_of(each.reason.key) != BAD
         if is_repair and each.id > action.id:
-            nodes = set(thread.survey.nodes_of(each))
+            nodes = set(thread.survey.nodes[each.id])
             # The repair of another cable only shares one end with the fault.
             if nodes <= set(thread.nodes) or nodes >= set(thread.nodes):
                 repairs = dict.fromkeys(sorted(nodes & set(thread.nodes)), each) | repairs
@@ -165,5 +171,5 @@ def _tell_replacing(scene: Scene) -> Line:
 
 
 def _tell_repair(scene: Scene) -> Line:
-    nodes = scene.survey.nodes_of(scene.survey.origins[scene.entry.id])
+    nodes = scene.survey.nodes[scene.survey.origins[scene.entry.id].id]
     return Line([describe_fault(scene.survey, scene.entry)], nodes, NODES)

@@ -42,9 +42,10 @@ function changedLoad(_, { route, old, rps }, step) {
 
 /** Whether the step's fault took exactly `lost` of an app's ready pods. */
 function ranThere(truth, { app, lost, total: count }, step) {
+  const struck = Object.values(step.sentences[0].params).flatMap((value) => list(String(value)));
+  const wasStruck = ({ node }) => struck.includes(node) || struck.includes(truth.machines[node].zone);
   return actionsOf(step).some(({ before }) => {
     const pods = readyPods(before, app);
-    const wasStruck = ({ node }) => JSON.stringify(truth.machines[node]) !== JSON.stringify(before.machines[node]) || step.text.includes(`${node} `);
     return pods.length === count && pods.filter(wasStruck).length === lost;
   });
 }
