@@ -28,7 +28,9 @@ const momentsOf = ({ visit, story }) => [
   ...story.map(({ truth }) => truth),
 ];
 const countsOf = (step, app) => momentsOf(step).map((truth) => readyPods(truth, app).length).filter(Boolean);
-const wasTyped = (_, { command }, step) => actionsOf(step).some(({ line }) => line.startsWith(command.replace(/…$/, "")));
+/** Without a quorum, a command waits before it takes effect. */
+const wasTyped = (_, { command }, { visit, since }) =>
+  visit.actions.some(({ at, line, before }) => (before.writes ? at === since : at <= since) && line.startsWith(command.replace(/…$/, "")));
 const isAddOn = (name) => /^(coredns|kube-dns|ingress-nginx-controller)$/.test(name);
 const wasCalled = (step, service, callers) => isAddOn(service) || list(callers).every((name) => momentsOf(step).some((truth) => isCalledBy(truth, service, name)));
 /** Whether customers need a Service, directly or through another app. */
