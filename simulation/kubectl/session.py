@@ -284,6 +284,16 @@ class RepeatedLines(Record):
     """How often each line ran, by the checksum of its words."""
 
 
+class Opening(Record):
+    """The state of a task's lab when the learner got it."""
+
+    machines: list[str]
+    """The machines that had no fault."""
+    is_network_sound: bool
+    traffic: dict[str, int | None]
+    """Requests per second by route, or None where they aren't a plain, steady rate."""
+
+
 class SessionsState(State):
     """What a checkpoint keeps of the terminal's sessions."""
 
@@ -297,6 +307,8 @@ class SessionsState(State):
     """When the kubectl that follows a write has started up. Unset in labs from before engine 11, where it never waits."""
     is_protected: bool | msgspec.UnsetType = msgspec.UNSET
     """Turns off the same commands as `is_exam`, in a task that started while it was graded homework."""
+    opening: Opening | msgspec.UnsetType = msgspec.UNSET
+    """Only in a bundled task's lab. It tells the grader which faults are the learner's experiments."""
 
     def note_write(self, now: Instant) -> None:
         """Record that kubectl has changed something."""

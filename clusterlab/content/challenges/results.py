@@ -69,7 +69,7 @@ class Meter:
             sandbox = open_for_check(self.task, check, self._settled)
             is_recorded = self._is_recorded and measure is self.task.definition.result
             recorder = Recorder(sandbox.lab, TOPICS, ()) if is_recorded else None
-            if play_check(sandbox, check) and (
+            if play_check(self.task, sandbox, check) and (
                 not measure.until or sandbox.wait_for(measure.until, measure.within)
             ):
                 if recorder:

@@ -14,6 +14,7 @@ from simulation.kube.rules.pods import is_active, ready_since
 from simulation.kube.world import World
 from simulation.lab.workloads import Workload, list_workloads
 from simulation.machines.engine_state import CREATED, EXITED, RUNNING, Container
+from simulation.machines.machine import processes_of
 
 OPTIONAL = "?"
 """Ends the name of an app that a solution may remove."""
@@ -61,6 +62,25 @@ def read_apps(world: World, apps: list[str]) -> Iterator[tuple[str, AppState]]:
             yield from running
         elif not app.endswith(OPTIONAL):
             yield app, AppState(name, trouble=Trouble("gone", name))
+
+
+def list_listed_workloads(world: World, apps: list[str]) -> list[Workload]:
+    """Return the workloads that the names refer to."""
+    workloads = list_workloads(world.store)
+    names = (app.removesuffix(OPTIONAL).rpartition("/") for app in apps)
+    return [
+        e for place, _, name in names for e in find_workloads(workloads, place or "default", name)
+    ]
+
+
+def is_deaf(world: World, workload: Workload) -> bool:
+    """Return whether a pod has a server's image, but none of that image's containers listens on a port."""
+    for pod in (each for each in workload.pods if is_live(world, each)):
+        processes = processes_of(world.machines[pod.spec.node_name], pod.metadata.uid)
+        listening = {each.image for each in processes if each.ports != () or each.loopback_ports}
+        if any(world.images.profile(e.image).ports for e in processes if e.image not in listening):
+            return True
+    return False
 
 
 def find_workloads(workloads: list[Workload], namespace: str, name: str) -> list[Workload]:

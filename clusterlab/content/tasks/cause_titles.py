@@ -36,7 +36,7 @@ _GROUPS = {
     "stays-healthy/probe problem-kill": gettext_noop(
         "A failing probe keeps restarting a container."
     ),
-    "stays-healthy/silent chaos-fails-alone chaos-already-failing": gettext_noop(
+    "stays-healthy/silent stays-healthy/deaf stays-healthy/route-down stays-healthy/route-failing chaos-fails-alone chaos-already-failing": gettext_noop(
         "Requests fail even while the cluster is healthy."
     ),
     "no-worse/worse": gettext_noop("The change made the result worse."),

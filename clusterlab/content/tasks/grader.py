@@ -16,10 +16,12 @@ from clusterlab.content.tasks.diagnosis import Diagnosis, Mistake
 from clusterlab.content.tasks.health import find_trouble
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import COST, FOUND, STAYS_HEALTHY, Check, Task
+from clusterlab.content.tasks.settling import bring_to_rest, find_extra_time, without_experiments
 from clusterlab.content.tasks.survival import Survival, measure_cost, rules_of
 from simulation.chaos.trial import record_failure
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
+from simulation.kernel.units import SECOND
 from simulation.kube.network.stale_endpoints import REMOVAL_DELAY
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.lab.conditions.totals import TotalsSnapshot
@@ -85,7 +87,7 @@ def grade(
     settled, checks = Snapshot.temporary(sandbox.lab), task.definition.checks
     diagnosis = Diagnosis(task, start, sandbox)
     results: dict[str, CheckResult] = {}
-    survival = survival or Survival(rules_of(task.definition), final)
+    survival = survival or Survival(rules_of(task.definition), without_experiments(task, final))
     for name, check in checks.items():
         progress()
         kept = recordings if all(each.passed for each in results.values()) else None
@@ -104,10 +106,10 @@ def grade(
     is_valid = all(results[name].passed for name, check in checks.items() if not check.points)
     points = sum(check.points for name, check in checks.items() if results[name].passed)
     graded = Grade(points if is_valid else 0, results)
-    if not (graded.has_passed and task.definition.healthy):
+    if not graded.has_passed or task.definition.healthy is None:
         return graded
     progress()
-    trouble = find_trouble(open_sandbox(settled, {}).lab, task.definition.healthy, start)
+    trouble = find_trouble(task, open_sandbox(settled, {}).lab, start)
     if trouble is None:
         return graded
     result = CheckResult(False, trouble.key, {"app": trouble.app, "status": trouble.status})
@@ -124,7 +126,7 @@ def settle_lab(task: Task, final: Snapshot) -> Runner:
     sandbox = open_sandbox(final, task.files)
     if final.genesis.engine < SHUTDOWN_RACE_ENGINE:
         sandbox.lab.world.traffic.state.skips_shutdown_race = True
-    sandbox.settle()
+    sandbox = bring_to_rest(task, sandbox)
     if cycle := task.definition.cycle:
         sandbox.lab.advance(sandbox.lab.now + -sandbox.lab.now % cycle)
     return sandbox
@@ -135,8 +137,8 @@ def record_check(task: Task, name: str, final: Snapshot) -> Recording:
     check, learners = task.definition.checks[name], settle_lab(task, final)
     sandbox = open_for_check(task, check, Snapshot.temporary(learners.lab))
     recorder = sandbox.record(TOPICS)
-    if _behaves(sandbox, check) and check.survives:
-        survival = Survival(rules_of(task.definition), final)
+    if _behaves(task, sandbox, check) and check.survives:
+        survival = Survival(rules_of(task.definition), without_experiments(task, final))
         if (defeat := survival.find_defeat(check)) and defeat.played:
             return record_failure(survival.prepared[0], *defeat.played, TOPICS)
     return recorder.finish()
@@ -146,7 +148,7 @@ def record_health(task: Task, final: Snapshot) -> Recording:
     """Run the health check again, and return what happened in its lab."""
     sandbox = open_sandbox(Snapshot.temporary(settle_lab(task, final).lab), {})
     recorder = sandbox.record(TOPICS)
-    find_trouble(sandbox.lab, task.definition.healthy or [], final)
+    find_trouble(task, sandbox.lab, final)
     return recorder.finish()
 
 
@@ -176,7 +178,7 @@ def _run_check(
     before = _guarded(open_sandbox(start, {}), check) if check.unchanged else []
     sandbox = open_for_check(task, check, settled)
     recorder = None if recordings is None else sandbox.record(TOPICS)
-    passed = before == _guarded(sandbox, check) and play_check(sandbox, check)
+    passed = before == _guarded(sandbox, check) and play_check(task, sandbox, check)
     if passed:
         on_played(name, sandbox)
         passed = _meets_expectation(sandbox, check)
@@ -203,11 +205,11 @@ def _without_restarts(value: Any) -> Any:
     return {key: each for key, each in kept.items() if each or key != "annotations"}
 
 
-def _behaves(sandbox: Runner, check: Check) -> bool:
-    return play_check(sandbox, check) and _meets_expectation(sandbox, check)
+def _behaves(task: Task, sandbox: Runner, check: Check) -> bool:
+    return play_check(task, sandbox, check) and _meets_expectation(sandbox, check)
 
 
-def play_check(sandbox: Runner, check: Check) -> bool:
+def play_check(task: Task, sandbox: Runner, check: Check) -> bool:
     """Wait for a check's `given` and run its `do`. Return whether that was possible."""
     if check.given and not sandbox.wait_for(check.given, check.within):
         return False
@@ -216,7 +218,9 @@ def play_check(sandbox: Runner, check: Check) -> bool:
         delay = max(REMOVAL_DELAY) + sandbox.lab.world.settings.endpoint_removal_delay
         sandbox.lab.advance(sandbox.lab.now + delay)
     try:
-        sandbox.run(check.do)
+        for line in check.do:
+            extra = find_extra_time(task, sandbox.lab, line)
+            sandbox.run([line, f"wait {extra // SECOND}s"] if extra else [line])
     except ScriptError:
         # The command needs a pod or a file that the learner's lab doesn't have.
         return False

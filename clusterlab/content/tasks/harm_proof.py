@@ -47,6 +47,6 @@ def find_passing_harms(
 
 def _passes(task: Task, start: Snapshot, final: Snapshot) -> bool:
     """Try the health check first, because it's much cheaper than the task's own."""
-    if find_trouble(settle_lab(task, final).lab, task.definition.healthy or [], start):
+    if find_trouble(task, settle_lab(task, final).lab, start):
         return False
     return grade(task, start, final).has_passed

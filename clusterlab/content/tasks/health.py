@@ -1,6 +1,19 @@
-"""The shared health check: a task's apps finish their rollouts, and then stay ready without restarts."""
+"""The shared health check: a task's apps finish their rollouts, and then stay ready without restarts.
 
-from clusterlab.content.tasks.app_states import AppState, Trouble, explain_restarts, read_apps
+In a lab that noted its opening, they also have to listen, and every route that worked then has to work now.
+"""
+
+from clusterlab.content.tasks.app_states import (
+    AppState,
+    Trouble,
+    explain_restarts,
+    is_deaf,
+    list_listed_workloads,
+    read_apps,
+)
+from clusterlab.content.tasks.experiments import find_opening
+from clusterlab.content.tasks.routes import find_broken_route
+from clusterlab.content.tasks.schema import Task
 from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.kube.world import World
 from simulation.lab.conditions.facts import key_of
@@ -14,13 +27,27 @@ LOOK_EVERY: Duration = 10 * SECOND
 """Restart counts and transition times reveal what happened in between."""
 
 
-def find_trouble(lab: Lab, apps: list[str], start: Snapshot) -> Trouble | None:
+def find_trouble(task: Task, lab: Lab, start: Snapshot) -> Trouble | None:
     """Run a private copy of a lab, and return the first thing that goes wrong with its apps."""
-    found = _wait_until_ready(lab, apps) or _watch(lab, apps)
+    apps, is_compared = task.definition.healthy or [], find_opening(task, lab) is not None
+    if not (apps or is_compared):
+        return None
+    found = _wait_until_ready(lab, apps) or watch_apps(lab, apps)
     if found is None:
-        return _find_silent_app(lab.world, apps, start)
+        silent = _find_silent_app(lab.world, apps, start)
+        return silent or (_compare_with_start(task, lab, start.thaw()) if is_compared else None)
     key, trouble = found
     return explain_restarts(lab.world, key, trouble.app) if trouble.key == "restarts" else trouble
+
+
+def _compare_with_start(task: Task, lab: Lab, start: Lab) -> Trouble | None:
+    apps = task.definition.healthy or []
+    # A task may run a server's image as a tool, with another command.
+    tools = {e.key for e in list_listed_workloads(start.world, apps) if is_deaf(start.world, e)}
+    for each in list_listed_workloads(lab.world, apps):
+        if each.key not in tools and is_deaf(lab.world, each):
+            return Trouble("deaf", each.name)
+    return find_broken_route(start.world, lab.world, task.definition.may_break)
 
 
 def _wait_until_ready(lab: Lab, apps: list[str]) -> tuple[str, Trouble] | None:
@@ -33,7 +60,8 @@ def _wait_until_ready(lab: Lab, apps: list[str]) -> tuple[str, Trouble] | None:
         lab.advance(lab.now + LOOK_EVERY)
 
 
-def _watch(lab: Lab, apps: list[str]) -> tuple[str, Trouble] | None:
+def watch_apps(lab: Lab, apps: list[str]) -> tuple[str, Trouble] | None:
+    """Let five minutes pass, and return the first ready app that doesn't stay ready, with its key."""
     states = dict(read_apps(lab.world, apps))
     for _ in range(STAYS_READY // LOOK_EVERY):
         moves = lab.world.moves

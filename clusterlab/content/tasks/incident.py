@@ -52,7 +52,7 @@ def build_task(folder: Path, name: str, seed: int) -> Task:
     )
     scenario = lesson_scenario(lesson, definition.lab)
     texts = {language: _text(words) for language, words in lesson.words.items()}
-    return Task(name, seed, {}, definition, scenario, lesson.files, texts)
+    return Task(name, seed, {}, definition, scenario, lesson.files, texts, notes_opening=True)
 
 
 def _text(words: LessonText) -> TaskText:

@@ -4,6 +4,7 @@ from functools import cached_property
 
 from clusterlab.content.tasks.grader import Grade, grade
 from clusterlab.content.tasks.schema import COST, Budget, Definition, Task
+from clusterlab.content.tasks.settling import without_experiments
 from clusterlab.content.tasks.survival import Survival, rules_of
 from simulation.chaos.apps import pods_of
 from simulation.chaos.report import FAILED, NODE, ZONE
@@ -49,7 +50,8 @@ class LevelTry:
 
     def __init__(self, task: Task, start: Snapshot, final: Snapshot) -> None:
         self.task, self._start, self._final = task, start, final
-        self.survival = Survival(rules_of(task.definition), final, records_setup=True)
+        cleared = without_experiments(task, final)
+        self.survival = Survival(rules_of(task.definition), cleared, records_setup=True)
 
     @cached_property
     def grade(self) -> Grade:

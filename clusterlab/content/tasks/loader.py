@@ -60,6 +60,7 @@ def load_task(
         texts={each: _text(*texts.get(each, texts[languages[0]]), picked) for each in LANGUAGES},
         source=source,
         only_in=languages[0] if len(languages) < len(LANGUAGES) else "",
+        notes_opening=source == BUNDLED,
     )
 
 

@@ -2,6 +2,7 @@
 
 from clusterlab.content import limits
 from clusterlab.content.tasks.concealment import conceal_setup
+from clusterlab.content.tasks.experiments import note_opening
 from clusterlab.content.tasks.schema import Task
 from simulation.kernel.units import MINUTE, Duration
 from simulation.kube.api.validation.waivers import waive_rules
@@ -42,4 +43,6 @@ def prepare_lab(task: Task, base: Snapshot) -> Lab:
     # The task's other files would give away the cause or the solution.
     kept = {name: text for name, text in world.outside.files.items() if name not in task.files}
     world.outside.files = kept | {name: task.files[name] for name in definition.files}
+    if task.notes_opening:
+        note_opening(sandbox.lab)
     return sandbox.lab

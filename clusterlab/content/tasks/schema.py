@@ -168,6 +168,8 @@ class Definition(Record):
     """The period of a timer that affects the checks, such as a heartbeat. They always start at the same point in it."""
     healthy: list[str] | None = None
     """The apps that have to stay healthy. Any list, even an empty one, turns on the shared checks."""
+    may_break: dict[str, str] = {}
+    """The routes that work at the start but that a solution may break, each with the reason."""
     added_cases: int = 0
     """How many cases at the end are only for `NEW_SEEDS`. A lesson's challenge stores its seed, but not its case."""
 
@@ -212,6 +214,8 @@ class Task(Record):
     source: str = BUNDLED
     only_in: str = ""
     """The task's only language, or "" if it has them all."""
+    notes_opening: bool = False
+    """Whether the grader compares the lab with how it opened. Only bundled tasks do, and older stored variants don't."""
 
     @property
     def points(self) -> int:

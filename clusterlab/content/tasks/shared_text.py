@@ -39,6 +39,13 @@ FINDINGS = {
         "{app} was ready at first, but one of its copies went down within five minutes."
     ),
     "silent": gettext_noop("The pods of {app} are ready, but every request to {status} fails."),
+    "deaf": gettext_noop(
+        "The pods of {app} are running, but its server isn’t listening. Check the container’s command."
+    ),
+    "route-down": gettext_noop("{app} worked at the start, but requests to it fail now."),
+    "route-failing": gettext_noop(
+        "{app} worked at the start, but {status} of its requests fail now."
+    ),
     "unhealthy": gettext_noop("{app} didn’t stay healthy."),
     "worse": gettext_noop("{before} before your change, and {after} with it."),
 }

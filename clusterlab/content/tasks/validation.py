@@ -119,6 +119,9 @@ def _healthy(reader: YamlReader, definition: Definition) -> None:
     for place, app in enumerate(definition.healthy):
         if not re.fullmatch(r"([\w.-]+/)?[\w.-]+\??", app):
             reader.wrong(f'Invalid app "{app}". Write NAME or NAMESPACE/NAME.', "healthy", place)
+    for route, why in definition.may_break.items():
+        if not why.strip():
+            reader.wrong(f"Say why a solution may break {route}.", "may_break", route)
     for name in SHARED_CHECKS:
         if name in definition.checks:
             reader.wrong(f'healthy adds a check named "{name}". Rename yours.', "checks", name)

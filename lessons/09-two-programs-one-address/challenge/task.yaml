@@ -25,20 +25,23 @@ checks:
     points: 1
     do: ["kubectl delete pod -l app={app}", wait 30s]
     expect: >-
-      object("Deployment", "{app}").spec.template.spec.containers.exists(c,
-      c.image.contains("backup") && file("{app}", "{folder}/today.txt", c.name).contains("42 {app}"))
+      [object("Deployment", "{app}").spec.template.spec].exists(s, (s.containers + (has(s.initContainers) ? s.initContainers : [])).exists(c,
+      c.image.contains("backup") && file("{app}", "{folder}/today.txt", c.name).contains("42 {app}")))
     within: 10s
     near:
       absent: '!deployment("{app}").images.exists(i, i.contains("backup"))'
-      unmounted: object("Deployment", "{app}").spec.template.spec.containers.exists(c, c.image.contains("backup") && !has(c.volumeMounts))
+      unmounted: >-
+        [object("Deployment", "{app}").spec.template.spec].exists(s, (s.containers + (has(s.initContainers) ? s.initContainers : [])).exists(c,
+        c.image.contains("backup") && !has(c.volumeMounts)))
       path: >-
-        object("Deployment", "{app}").spec.template.spec.containers.exists(c,
-        c.image.contains("backup") && !c.volumeMounts.exists(m, m.mountPath in ["{folder}", "{folder}/"]))
+        [object("Deployment", "{app}").spec.template.spec].exists(s, (s.containers + (has(s.initContainers) ? s.initContainers : [])).exists(c,
+        c.image.contains("backup") && !c.volumeMounts.exists(m, m.mountPath in ["{folder}", "{folder}/"])))
   single:
     points: 1
     do: [kubectl delete pods --all, wait 30s]
     expect: >-
-      objects("Pod").filter(p, pod(p.metadata.name).ready && p.spec.containers.exists(c, c.image.contains("tickets"))).size() == 1
+      objects("Pod").filter(p, pod(p.metadata.name).ready
+      && (p.spec.containers + (has(p.spec.initContainers) ? p.spec.initContainers : [])).exists(c, c.image.contains("tickets"))).size() == 1
     within: 10s
     near:
       bare: 'objects("Pod").all(p, !p.spec.containers.exists(c, c.image.contains("tickets")))'
@@ -52,7 +55,7 @@ checks:
 result:
   checks: [shared]
   measure: >-
-    objects("Pod", "app={app}").filter(p, p.spec.containers.exists(c,
+    objects("Pod", "app={app}").filter(p, (p.spec.containers + (has(p.spec.initContainers) ? p.spec.initContainers : [])).exists(c,
     c.image.contains("backup") && file(p.metadata.name, "{folder}/today.txt", c.name) != "")).size()
   better: higher
 solution:

@@ -4,6 +4,7 @@ from collections import Counter
 
 from simulation.kube.faults import disks, elections, power, workers
 from simulation.kube.faults.declaration import BAD, GOOD, INFO, Declaration, Story
+from simulation.kube.rules.pods import is_active
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.world import World
 from simulation.lab.commands.base import CommandRecord, Fault
@@ -30,10 +31,12 @@ class PowerOff(Fault, frozen=True, tag="power-off"):
     )
 
     def resolve(self, world: World) -> list[CommandRecord]:
-        """`pod/WORKLOAD` names the node with most of that workload's pods, which a script can't know in advance."""
+        """`pod/WORKLOAD` names the node with most of that workload's running pods, which a script can't know in advance."""
         kind, _, workload = self.node.partition("/")
         pods = world.store.by(PODS_BY_NAMESPACE, "default") if kind == "pod" else ()
-        nodes = Counter(pod.spec.node_name for _, pod in pods if workload in app_names(pod))
+        own = [pod for _, pod in pods if workload in app_names(pod)]
+        running = [each for each in own if is_active(each) and world.is_up(each.spec.node_name)]
+        nodes = Counter(each.spec.node_name for each in running or own)
         return [
             PowerOff(max(sorted(filter(None, nodes)), key=nodes.__getitem__, default=self.node))
         ]

@@ -225,7 +225,9 @@ def _revision(facts: Facts, deployment: Deployment) -> int:
 
 
 def _images(facts: Facts, deployment: Deployment) -> list[str]:
-    return [each.image for each in deployment.spec.template.spec.containers]
+    spec = deployment.spec.template.spec
+    sidecars = (each for each in spec.init_containers if each.restart_policy == "Always")
+    return [each.image for each in (*spec.containers, *sidecars)]
 
 
 DEPLOYMENT: dict[str, Field] = {
@@ -240,7 +242,8 @@ DEPLOYMENT: dict[str, Field] = {
     "stuck": (False, _is_stuck),
     "revision": (0, _revision),
 }
-"""replicas: as many as are wanted. stuck: its rollout has exceeded its deadline."""
+"""replicas: as many as are wanted. images: those of its containers, then of its native sidecars.
+stuck: its rollout has exceeded its deadline."""
 
 
 def deployment(facts: Facts, name: str) -> Fact:

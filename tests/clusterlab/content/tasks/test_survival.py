@@ -67,13 +67,18 @@ def test_a_passing_design_is_compared_with_the_best_known_cost(cost, word):
         ("kubectl set resources deployment web --requests=cpu=1m --limits=cpu=1", "budget"),
         ("kubectl autoscale deployment web --cpu=10% --min=1 --max=4", "budget"),
         ("kubectl delete deployment pay", "node"),
-        ("power-off cp-1", "node"),
     ],
 )
 def test_a_shortcut_earns_nothing(task, start, shortcut, check):
     grade = grade_after(task, start, FIX, shortcut)
 
     assert (grade.points, grade.checks[check].passed) == (0, False)
+
+
+def test_a_lab_without_a_control_plane_earns_nothing_where_experiments_stay(task, start):
+    grade = grade_after(replace(task, notes_opening=False), start, FIX, "power-off cp-1")
+
+    assert (grade.points, grade.checks["node"].passed) == (0, False)
 
 
 @pytest.mark.parametrize(

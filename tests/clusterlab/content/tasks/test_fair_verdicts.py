@@ -1,0 +1,141 @@
+"""A verdict is about the solution: experiments and slow starts don't fail it, and a broken route does."""
+
+import json
+from functools import cache
+
+import msgspec
+import pytest
+from msgspec.structs import replace
+
+from clusterlab.content.lessons.registry import COURSE_DIR
+from clusterlab.content.tasks.check_text import describe_checks
+from clusterlab.content.tasks.loader import load_task
+from clusterlab.content.tasks.proof import open_task, try_commands
+from clusterlab.content.tasks.registry import find_task
+from clusterlab.content.tasks.sandbox import open_sandbox
+from clusterlab.content.tasks.schema import SCHOOL, Task
+from clusterlab.content.texts import to_plain_text
+from simulation.scenarios.runner import Snapshot
+
+pytestmark = pytest.mark.slow
+DELETE_WEB = "kubectl delete deploy web"
+
+
+@cache
+def challenge(number: int) -> tuple[Task, Snapshot]:
+    task = load_task(next(COURSE_DIR.glob(f"{number:02}-*/challenge")), 1)
+    return task, open_task(task)
+
+
+def failures(task: Task, start: Snapshot, *lines: str) -> list[str]:
+    """Return what the failed checks say after the solution and some more commands."""
+    filled = [each.replace("{app}", task.variables.get("app", "")) for each in lines]
+    grade, errors = try_commands(task, start, [*task.definition.solution, *filled])
+    assert errors == []
+    checks = describe_checks(task, grade, "en")
+    return [to_plain_text(each["found"]) for each in checks if not each["passed"]]
+
+
+def patch(app: str, path: str, value: object) -> str:
+    change = json.dumps([{"op": "add", "path": f"/spec/{path}", "value": value}])
+    return f"kubectl patch deploy {app} --type=json -p '{change}'"
+
+
+@pytest.mark.parametrize(
+    ("number", "lines"),
+    [
+        (7, ["wait 1m", "power-off pod/pay", "wait 6m"]),
+        (7, ["wait 1m", "cut worker-1", "kill-process worker-2 kubelet", "power-off cp-1"]),
+        (7, ["load 3000/s http://shop.local/pay"]),
+        (19, ["wait 1m", "power-off pod/db", "wait 7m"]),
+        (18, ["wait 40s", "leak {app} 637Mi", "wait 10m"]),
+        (18, ["wait 40s", "leak {app} 300Mi"]),
+    ],
+)
+def test_trying_out_a_solution_does_not_fail_it(number, lines):
+    assert failures(*challenge(number), *lines) == []
+
+
+def test_a_worker_that_was_left_off_does_not_fail_a_chaos_check():
+    task = find_task("survive-any-node", 1)
+
+    assert failures(task, open_task(task), "wait 1m", "power-off worker-1", "wait 20s") == []
+
+
+def test_a_fault_that_the_task_caused_is_not_repaired():
+    task, start = challenge(5)
+
+    assert not try_commands(task, start, [])[0].checks["reports"].passed
+
+
+def test_powering_off_a_pods_node_skips_a_node_that_is_already_off():
+    task, start = challenge(7)
+    sandbox = open_sandbox(start, task.files)
+    sandbox.run(["power-off pod/pay", "wait 7m", "power-off pod/pay"])
+
+    assert sum(not each.is_on for each in sandbox.lab.world.machines.values()) == 2
+
+
+@pytest.mark.parametrize(
+    ("number", "lines"),
+    [
+        (28, [patch("{app}", "minReadySeconds", 15), "wait 10m"]),
+        (15, [patch("web", "minReadySeconds", 30)]),
+    ],
+)
+def test_a_slower_answer_passes(number, lines):
+    assert failures(*challenge(number), *lines) == []
+
+
+def test_a_native_sidecar_passes():
+    move = [
+        {"op": "add", "path": "/spec/template/spec/containers/1/restartPolicy", "value": "Always"},
+        {"op": "add", "path": "/spec/template/spec/initContainers", "value": []},
+        {
+            "op": "move",
+            "from": "/spec/template/spec/containers/1",
+            "path": "/spec/template/spec/initContainers/0",
+        },
+    ]
+    line = f"kubectl patch deploy {{app}} --type=json -p '{json.dumps(move)}'"
+
+    assert failures(*challenge(9), line) == []
+
+
+@pytest.mark.parametrize(
+    ("number", "line", "finding"),
+    [
+        (7, DELETE_WEB, "shop.local/ worked at the start, but requests to it fail now."),
+        (15, "kubectl delete sts db", "shop.local/orders worked at the start, but requests"),
+        (5, "kubectl scale deploy cart --replicas=1", "% of its requests fail now."),
+        (
+            18,
+            patch("{app}", "template/spec/containers/0/command", ["sleep", "infinity"]),
+            "its server isn’t listening",
+        ),
+    ],
+)
+def test_a_broken_shop_does_not_pass(number, line, finding):
+    [found] = failures(*challenge(number), line)
+
+    assert finding in found
+
+
+def test_a_challenge_can_exempt_a_route():
+    task, start = challenge(7)
+    definition = replace(task.definition, may_break={"shop.local/": "It's being retired."})
+
+    assert failures(replace(task, definition=definition), start, DELETE_WEB) == []
+
+
+def test_earlier_attempts_and_a_schools_tasks_keep_their_rules():
+    task, _ = challenge(7)
+    fields = msgspec.to_builtins(task)
+    del fields["notes_opening"]
+    stored = msgspec.convert(fields, Task)
+    earlier_lab = open_task(stored)
+
+    # A lesson's attempt only stores its seed, so it gets today's definition with its earlier lab.
+    assert failures(task, earlier_lab, DELETE_WEB) == []
+    assert failures(stored, earlier_lab, DELETE_WEB) == []
+    assert not load_task(next(COURSE_DIR.glob("07-*/challenge")), 1, SCHOOL).notes_opening
