@@ -110,8 +110,11 @@ def read_problems(world: World) -> Iterator[tuple[str, Reason, bool]]:
             yield key, Reason(**row["reason"]), row["level"] == BAD
 
 
-def find_apps(world: World, notes: list[Reason]) -> list[App]:
-    """Return the table's columns. A broken route that leads to no workload gets its own column."""
+def find_apps(world: World, notes: list[Reason], only_serving_counts: bool = False) -> list[App]:
+    """Return the table's columns. A broken route that leads to no workload gets its own column.
+
+    With `only_serving_counts`, a problem such as a Pending pod doesn't break an app that serves every request.
+    """
     workloads = {each.key: each for each in tested_workloads(world)}
     errors: dict[str, Reason] = {}
     hints: dict[str, Reason] = {}
@@ -131,7 +134,9 @@ def find_apps(world: World, notes: list[Reason]) -> list[App]:
     for key, workload in workloads.items():
         routes = tuple(name for name, each in busy.items() if each.service in services[key])
         ready = sum(is_live(world, pod) for pod in workload.pods)
-        broken = errors.pop(key, None) or _find_failing_route(world, routes)
+        error, failing_route = errors.pop(key, None), _find_failing_route(world, routes)
+        is_excused = only_serving_counts and ready and not failing_route
+        broken = None if is_excused else error or failing_route
         broken = broken or (None if ready else reason("never-ready", app=names[key]))
         if broken:
             broken = _find_unit_mistake(workload) or (

@@ -9,7 +9,7 @@ from simulation.chaos.failures import load_command
 from simulation.chaos.limits import CHAOS_NODES_MAX
 from simulation.chaos.needs import add_needs
 from simulation.chaos.planning import wait_until_steady
-from simulation.chaos.report import App, Failure
+from simulation.chaos.report import TRAFFIC, App, Failure
 from simulation.chaos.traits import add_traits
 from simulation.chaos.trial import open_copy, run_failure
 from simulation.kernel.reasons import Reason, Refused
@@ -17,6 +17,7 @@ from simulation.kernel.records import Record
 from simulation.kube.faults.repeats import Repeat
 from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.world import World
+from simulation.rematch.data import Database, list_databases, require_same_data
 from simulation.rematch.strikes import list_targets, strike
 from simulation.rematch.trial import Trial
 from simulation.scenarios.runner import Snapshot
@@ -42,6 +43,7 @@ class Match(Record):
     cost: Cost
     weak_apps: list[App]
     """The app that lost most in the outage, and any that it failed because of."""
+    databases: dict[str, Database] = {}
 
 
 class Verdict(NamedTuple):
@@ -73,7 +75,9 @@ def set_up(before: Snapshot, repeats: list[Repeat]) -> Match:
         other = _worst_of(before, first.apps, (strike(repeat, each) for each in others))
         first = other if compare(first.lost, other) == WORSE else first
     traffic = {name: each.rps for name, each in world.traffic.state.routes.items()}
-    return Match(repeat, first, traffic, _measure_cost(world), weak_apps)
+    return Match(
+        repeat, first, traffic, _measure_cost(world), weak_apps, list_databases(world, first.apps)
+    )
 
 
 def judge(match: Match, changed: Snapshot) -> Verdict:
@@ -87,21 +91,33 @@ def judge(match: Match, changed: Snapshot) -> Verdict:
     for each in match.first.apps:
         if not each.broken and (each.routes or each in match.weak_apps):
             _require_working(each, apps)
+    databases = list_databases(world, apps)
+    require_same_data(match.databases, databases)
     start = Snapshot.temporary(runner.lab)
     failures = (strike(match.repeat, e) for e in list_targets(world, match.repeat, match.weak_apps))
     trial = _worst_of(start, apps, failures)
-    return Verdict(compare(match.first.lost, trial), trial, _measure_cost(world), start)
+    outcome = compare(match.first.lost, trial)
+    if outcome == WON and match.repeat.kind != TRAFFIC:
+        # The weak app's pods were struck, so another database must have answered for one of them.
+        for each in match.weak_apps:
+            if each.key in databases and databases[each.key].pods > 1:
+                raise Refused("why-separate-data", app=each.name)
+    if trial.data_loss and outcome != STUCK:
+        outcome = WORSE if not match.first.data_loss else BETTER if outcome == WON else outcome
+    return Verdict(outcome, trial, _measure_cost(world), start)
 
 
 def _require_working(before: App, apps: list[App]) -> None:
     app = next((each for each in apps if each.key == before.key), None)
-    if app is None or app.broken or not set(before.routes) <= set(app.routes):
+    if app is None or not app.ready or not set(before.routes) <= set(app.routes):
         raise Refused("why-down-before", app=before.name)
+    if app.broken:
+        raise Refused(app.broken.key, **app.broken.params)
 
 
 def _find_apps(world: World) -> list[App]:
     notes = list[Reason]()
-    found = chaos_apps.find_apps(world, notes)
+    found = chaos_apps.find_apps(world, notes, only_serving_counts=True)
     return list(
         add_traits(world, add_needs(world, found, read_app_settings(world, found), False, notes))
     )
@@ -114,7 +130,10 @@ def _worst_of(start: Snapshot, apps: list[App], failures: Iterable[Failure]) -> 
         if why := result.why_not_tested:
             raise Refused(why.key, **why.params)
         trials.append(Trial(apps, failure, result))
-    return max(trials, key=lambda each: (each.is_stuck, each.lost, -each.lost_to_cluster))
+    return max(
+        trials,
+        key=lambda each: (each.is_stuck, each.lost, bool(each.data_loss), -each.lost_to_cluster),
+    )
 
 
 def compare(lost_before: int, trial: Trial) -> str:

@@ -7,7 +7,7 @@ from simulation.chaos.fixes import list_fixes
 from simulation.chaos.report import DRAIN, NODE, TRAFFIC, Plan
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
-from simulation.rematch.match import BETTER, WON, Match, Verdict
+from simulation.rematch.match import BETTER, STUCK, WON, Match, Verdict
 from simulation.rematch.playback import TrialPlayback, describe_losses
 from simulation.rematch.trial import Trial
 from simulation.why.sentences import put_into_words
@@ -29,6 +29,8 @@ def describe_verdict(match: Match, verdict: Verdict, translate: Translate) -> Js
     headline = say(outcome, app=trial.worst[0].name, count=trial.lost)
     if outcome == WON:
         headline = say("survived" if trial.lost_to_cluster else "no-loss", app=app)
+    elif trial.data_loss and outcome != STUCK:
+        headline = say("data-gone", app=trial.data_loss.name)
     details = [*_explain(match, verdict, len(survivors)), *_describe_cost(match, verdict)]
     return {
         "outcome": outcome,
@@ -82,7 +84,7 @@ def _explain(match: Match, verdict: Verdict, survivors: int) -> Iterator[Reason]
         if verdict.outcome == BETTER and before and after and after < before:
             yield say("sooner", time=before - after)
         yield from trial.worst[1].causes[:1]
-        if after is None and before is not None:
+        if trial.lost and after is None and before is not None:
             yield say("never-back")
     elif match.repeat.kind == TRAFFIC:
         yield say("kept-up", app=app)

@@ -28,6 +28,12 @@ class Trial(Record):
         return any(each.stuck for each in self.result.cells.values())
 
     @property
+    def data_loss(self) -> App | None:
+        """An app that lost its data. A cache doesn't count, but an annotation doesn't excuse a database."""
+        lost = (app for app in self.apps if self.result.cells[app.key].data_lost)
+        return next((each for each in lost if each.traits is None or each.traits.keeps_data), None)
+
+    @property
     def failing(self) -> list[tuple[Duration, Duration]]:
         """When the requests in `lost` failed, counted from the start of the trial."""
         cells = (each for each in self.result.cells.values() if _own_loss(each))
@@ -39,7 +45,9 @@ class Trial(Record):
     def worst(self) -> tuple[App, Cell]:
         """The app that did worst, and its result."""
         pairs = ((app, self.result.cells[app.key]) for app in self.apps)
-        return max(pairs, key=lambda pair: (pair[1].stuck, _own_loss(pair[1])))
+        return max(
+            pairs, key=lambda pair: (pair[1].stuck, _own_loss(pair[1]), pair[0] is self.data_loss)
+        )
 
 
 def _own_loss(cell: Cell) -> int:

@@ -3,11 +3,12 @@
 import json
 from functools import cache
 
+import msgspec
 import pytest
 
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults.repeats import list_repeats
-from simulation.rematch.match import judge, set_up
+from simulation.rematch.match import Match, judge, set_up
 from simulation.rematch.report import describe_match, describe_verdict
 from simulation.scenarios.runner import Snapshot
 from tests.narration.stories import JournaledLab
@@ -151,3 +152,68 @@ def test_a_second_pod_wins_whenever_it_is_added(seconds):
     attempt = verdict_on(f"wait {seconds}; {TWO_PODS}; wait {seconds}").trial
 
     assert (attempt.lost, attempt.lost_to_cluster) == (0, 0)
+
+
+@pytest.mark.parametrize(
+    ("failure", "change"),
+    [
+        (SPIKE, "kubectl scale deploy/web --replicas=12"),
+        (POWER_OFF, f"{TWO_PODS}; kubectl set image deploy/cart cart=shop.local/missing:0"),
+    ],
+)
+def test_an_app_that_serves_every_request_is_not_down(failure, change):
+    assert verdict_on(change, failure).outcome == "won"
+
+
+def test_an_overloaded_app_is_refused_for_that_reason():
+    with pytest.raises(Refused, match="already-overloaded"):
+        verdict_on("kubectl scale deploy/cart --replicas=1")
+
+
+def shop_after(*lines):
+    return JournaledLab("shop-v2").play("; ".join(lines)).lab
+
+
+@cache
+def shop_match(failure):
+    world = shop_after(failure, "wait 420").world
+    repeats = list_repeats(world.outages.outages[-1], world.machines)
+    return set_up(Snapshot.temporary(shop_after()), repeats)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("change", "refusal"),
+    [
+        ("kubectl scale sts db --replicas=2", "separate-data"),
+        (
+            "kubectl run db2 --image=postgres:18 -l app=db --env=POSTGRES_USER=shop "
+            "--env=POSTGRES_PASSWORD=open-sesame",
+            "separate-data",
+        ),
+        ("kubectl delete pvc data-db-0 --wait=false; kubectl delete pod db-0", "data-discarded"),
+    ],
+)
+def test_an_empty_database_is_no_fix(change, refusal):
+    with pytest.raises(Refused, match=refusal):
+        judge(shop_match("power-off worker-1"), Snapshot.temporary(shop_after(change)))
+
+
+def test_a_try_that_loses_data_does_not_win():
+    pin = {"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": "worker-3"}}}}}
+    store = f"kubectl create deploy store --image=redis:7; wait 5; kubectl patch deploy store -p '{json.dumps(pin)}'"
+    verdict = verdict_on(f"{TWO_PODS}; {store}")
+    result = describe_verdict(match_of(POWER_OFF), verdict, str)
+
+    assert (verdict.trial.lost, result["outcome"]) == (0, "worse")
+    assert result["headline"] == "store lost its data, so that’s no win."
+
+
+@pytest.mark.slow
+def test_a_ticket_that_lists_no_databases_still_cannot_be_won_by_a_second_one():
+    fields = msgspec.to_builtins(shop_match("power-off worker-1"))
+    del fields["databases"]
+    changed = Snapshot.temporary(shop_after("kubectl scale sts db --replicas=2"))
+
+    with pytest.raises(Refused, match="separate-data"):
+        judge(msgspec.convert(fields, Match), changed)
