@@ -15,11 +15,11 @@ function open(context) {
   const { advance } = fakeBrowser(context);
   globalThis.parent = { focus: context.mock.fn() };
   const playback = new Playback(REPLAY);
-  const place = () => `${playback.index}/${playback.frame}`;
+  const place = () => `${playback.chapterIndex}/${playback.index}`;
   const press = (key, code = "") => handleKey({ key, code, target: { matches: () => false }, preventDefault() {} }, playback);
 
   function finish(onTick = () => {}) {
-    for (let ms = 0; playback.playing; ms += 50) {
+    for (let ms = 0; playback.isPlaying; ms += 50) {
       assert.ok(ms < 600_000, `stuck at ${place()}`);
       advance(50);
       onTick();
@@ -70,9 +70,9 @@ test("after any keys at any time, a paused replay shows the same as a jump to it
   for (let turn = 0; turn < 300; turn++) {
     press(pick(keys));
     advance(pick([0, 100, 900, 4_000, 20_000]));
-    assert.ok(playback.frame <= playback.lastFrame && !playback.chapter.is_dropped);
-    if (playback.playing) continue;
-    reference.seek(playback.index, playback.frame);
+    assert.ok(playback.index <= playback.lastIndex && !playback.chapter.is_dropped);
+    if (playback.isPlaying) continue;
+    reference.jump(playback.chapterIndex, playback.index);
     assert.deepEqual(pictureOf(playback), pictureOf(reference));
   }
 });
@@ -99,6 +99,6 @@ test("a blank screen pauses, and the next key only brings the picture back", (co
     advance(10_000);
     assert.ok(playback.isBlank);
     press("PageDown");
-    assert.deepEqual([playback.isBlank, playback.playing, place()], [false, "", before]);
+    assert.deepEqual([playback.isBlank, playback.isPlaying, place()], [false, false, before]);
   }
 });

@@ -49,7 +49,7 @@ export abstract class FrameCursor {
     const shownMs = (frame: number) => this.durations[frame] / this.#speed;
     let [next, delay] = [index + 1, shownMs(index)];
     while (next < this.lastIndex && Math.max(delay, shownMs(next)) < FRAME_MS_MIN) delay += shownMs(next++);
-    this.#timer = setTimeout(() => this.seek(next, true), delay);
+    this.after(delay, () => this.seek(next, true));
   }
 
   /** Play from the start, fast enough to end within some time, which `slowdown` stretches. Return how long it will take. */
@@ -66,5 +66,10 @@ export abstract class FrameCursor {
 
   close(): void {
     clearTimeout(this.#timer);
+  }
+
+  /** Schedule the next move. Seeking or closing cancels it. */
+  protected after(ms: number, move: () => void): void {
+    this.#timer = setTimeout(move, ms);
   }
 }

@@ -16,7 +16,7 @@ const commandsOf = ({ commands }: Chapter): string =>
     .join("; ");
 
 export function ChapterBar({ playback, tryUrl }: { playback: Playback; tryUrl?: string }): VNode {
-  const { replay, chapters, chapter, index, frame, playing, at, isOver } = playback;
+  const { replay, chapters, chapter, chapterIndex, index, isPlaying, at, isOver } = playback;
   const { title } = document;
   const command = !chapter.output.length && commandsOf(chapter);
   return (
@@ -24,11 +24,11 @@ export function ChapterBar({ playback, tryUrl }: { playback: Playback; tryUrl?: 
       <IconButton
         class={styles.play}
         look="outlined"
-        icon={playing ? "pause" : "play"}
-        label={playing ? t("Pause") : t("Play")}
+        icon={isPlaying ? "pause" : "play"}
+        label={isPlaying ? t("Pause") : t("Play")}
         onClick={() => playback.toggle()}
       />
-      <p class={styles.label} data-chapter={index}>
+      <p class={styles.label} data-chapter={chapterIndex}>
         {command ? <code>{command}</code> : title}
       </p>
       <span class={styles.clock}>{stopwatch(playback.elapsed)}</span>
@@ -38,10 +38,10 @@ export function ChapterBar({ playback, tryUrl }: { playback: Playback; tryUrl?: 
             key={number}
             type="button"
             title={localize(each.caption) || commandsOf(each) || title}
-            aria-current={number === index ? "step" : undefined}
+            aria-current={number === chapterIndex ? "step" : undefined}
             tabIndex={-1}
             style={{
-              "--played": number === index ? frame / playback.lastFrame : Number(number < index),
+              "--played": number === chapterIndex ? index / playback.lastIndex : Number(number < chapterIndex),
               flexGrow: Math.sqrt(each.frames.length),
             }}
             onClick={() => playback.open(number)}

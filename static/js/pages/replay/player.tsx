@@ -29,7 +29,7 @@ export function Player({ playback, tryUrl }: { playback: Playback; tryUrl?: stri
       <div class={styles.player} style={{ "--scale": scale }} data-phone={isPhone || undefined}>
         <Picture playback={playback} isProjected={!isPhone} />
         <Terminal playback={playback} />
-        {playback.replay.is_partial && !playback.index && (
+        {playback.replay.is_partial && !playback.chapterIndex && (
           <p class={styles.notice}>{t("Some earlier history can’t be replayed, so it’s left out.")}</p>
         )}
         <ChapterBar playback={playback} tryUrl={tryUrl} />
@@ -67,7 +67,7 @@ function Picture({
     isChoosing &&
     choices.includes(name) && <PowerButton name={name} power="on" onPress={() => playback.choose(name)} />;
   // Traffic keeps flowing at each stop, while a presenter talks.
-  const isRunning = Boolean(playback.playing) || !playback.frame || stopsOf(playback.chapter).includes(playback.frame);
+  const isRunning = playback.isPlaying || !playback.index || stopsOf(playback.chapter).includes(playback.index);
   return (
     <div ref={place} class={styles.picture}>
       {size.width > 0 && (
@@ -93,11 +93,11 @@ function Picture({
 function Terminal({ playback }: { playback: Playback }): VNode | null {
   const {
     terminal: { commands, output, printed },
-    index,
+    chapterIndex,
   } = playback;
   if (!output.length) return null;
   return (
-    <div key={index} class={styles.terminal} role="log" aria-label={t("Terminal")} tabIndex={0}>
+    <div key={chapterIndex} class={styles.terminal} role="log" aria-label={t("Terminal")} tabIndex={0}>
       {commands.map(([, line], number) => (
         <kbd key={number}>{line}</kbd>
       ))}

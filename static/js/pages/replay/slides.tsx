@@ -21,12 +21,12 @@ export function slidesOf(playback: Playback, root: Element): SlideSource {
   async function draw(index: number, frame: number): Promise<Slide> {
     // A new picture has nothing left over from the last one, and starts with its traffic under way.
     render(null, root);
-    playback.seek(index, frame);
+    playback.jump(index, frame);
     render(<Still playback={playback} hasDiagram={hasDiagram(playback)} />, root);
     return { picture: await capture(root), ...describe(playback) };
   }
   function titleOf(index: number, frame: number): string {
-    playback.seek(index, frame);
+    playback.jump(index, frame);
     return headingsOf(playback)[0];
   }
   return {
