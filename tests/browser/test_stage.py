@@ -43,6 +43,17 @@ WITHOUT_FIGURES = """{
   const plain = (step) => ({ ...step, figures: [], shows, do: step.do && { ...step.do, control: "power worker-3" } });
   JSON.parse = (text) => parse(text, (key, value) => value?.figures ? plain(value) : value);
 }"""
+READ_MAP = """(stage) => {
+  const boxOf = (selector) => stage.querySelector(selector).getBoundingClientRect();
+  const parts = ["[data-card=customers]", "[data-kind=Service]", "[data-part=workers]", "[data-part=plane]"].map(boxOf);
+  const workers = [...stage.querySelectorAll("[data-part=workers] [data-node]")].map((each) => each.getBoundingClientRect());
+  return {
+    inOrder: parts.slice(1).every((part, i) => part.left > parts[i].left),
+    inRows: workers.slice(1).every((worker, i) => worker.top >= workers[i].bottom),
+    wired: new Set([...stage.querySelectorAll("path[data-service]")].map((wire) => wire.dataset.to)).size,
+    fits: stage.offsetHeight <= stage.closest("#diagram").offsetHeight,
+  };
+}"""
 
 
 def read_all(elements: Locator, expression: str) -> list:
@@ -176,6 +187,27 @@ def test_a_cluster_is_explored_loses_a_node_and_then_grows(visit: Visit) -> None
     learner.page.get_by_role("button", name="Power on worker-3").click()
     learner.advance(120)
     check_a_small_laptop_fits_a_new_node_and_many_more_pods(learner)
+
+
+def test_a_panel_shrinks_a_laptops_picture_but_never_rearranges_it(visit: Visit) -> None:
+    # An incident has the least room, because its inspector is a third column.
+    visitor = visit()
+    page = visitor.page
+    Learner(visitor, "incident-3-7").wait_for_phase("do")
+    stage = page.locator("#scene")
+
+    for opener, panel in (
+        (page.get_by_role("button", name="Terminal"), "#terminal"),
+        (visitor.node("worker-1"), "#inspector"),
+    ):
+        opener.click()
+        expect(page.locator(panel)).to_be_visible()
+        for size in ((1280, 720), (1366, 650), (1440, 900), (1920, 950)):
+            visitor.resize(*size)
+            visitor.wait_for_value(
+                lambda: stage.evaluate(READ_MAP),
+                {"inOrder": True, "inRows": True, "wired": 4, "fits": True},
+            )
 
 
 def test_a_task_gets_neither_a_caption_nor_a_countdown(visit: Visit) -> None:

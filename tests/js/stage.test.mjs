@@ -71,7 +71,7 @@ const rect = (left, top, width, height) => ({ left, top, right: left + width, bo
 
 /** Route a scene's wires, with its parts placed as on a laptop. */
 function wiresOf(scene) {
-  const arrangement = arrange(scene, LAPTOP);
+  const arrangement = arrange(scene, LAPTOP, "laptop");
   const { columns } = arrangement;
   const ends = { people: rect(1, 12, 7, 7), customers: rect(1, 12, 7, 7), ingress: rect(10, 14, 3, 3), workers: rect(30, 0, 36, 32), plane: rect(67, 0, 18, 32) };
   scene.traffic.services.forEach(({ key }, i) => (ends[`service ${key}`] = rect(16, 8 + 6 * i, 7, 3)));
@@ -119,7 +119,7 @@ test("selecting a Deployment or a Service marks its pods", () => {
 });
 
 test("pods are sized by their requests only while one doesn't fit, or a lesson asks for it", () => {
-  const isSized = (store, options) => arrange(sceneOf(store, options), LAPTOP).isSized;
+  const isSized = (store, options) => arrange(sceneOf(store, options), LAPTOP, "laptop").isSized;
   assert.ok(!isSized(lab(SHOP)));
   assert.ok(isSized(lab(SHOP), { setup: setupOfFigures([["capacity"]]) }));
   const full = lab([...SHOP, pod("film-a", "", { cpu: 1700 })], { cores: [2, 2] });
@@ -251,10 +251,18 @@ test("a pod flies past the other workers instead of over them", () => {
 
 test("the stage changes its shape with its room, and a large screen barely magnifies", () => {
   const four = sceneOf(lab(SHOP, { cores: [2, 2, 2, 2] }));
-  const summary = (scene, size) => (({ shape, columns, fontPx }) => [shape, columns, fontPx])(arrange(scene, size));
+  const summary = (scene, size) => (({ shape, columns, fontPx }) => [shape, columns, fontPx])(arrange(scene, size, "laptop"));
   assert.deepEqual([LAPTOP, { width: 806, height: 554 }, PHONE, { width: 1920, height: 854 }].map((size) => summary(four, size)), [["wide", 1, 16], ["tight", 1, 16], ["narrow", 2, 16], ["wide", 1, 19]]);
   assert.deepEqual(summary(sceneOf(lab(SHOP, { cores: Array(12).fill(2) })), LAPTOP), ["stacked", 3, 16]);
-  assert.ok(arrange(four, { width: 1280, height: 600 }, true).fontPx >= 18);
+  assert.ok(arrange(four, { width: 1280, height: 600 }, "projector").fontPx >= 18);
+});
+
+test("a laptop's side panel leaves up to six workers in rows, where a smaller screen stacks them or makes a grid", () => {
+  const summary = (count, size, display) => (({ shape, columns }) => [shape, columns])(arrange(sceneOf(lab(SHOP, { cores: Array(count).fill(2) })), size, display));
+  for (const [count, size, onSmallScreen] of [[4, { width: 565, height: 631 }, ["narrow", 2]], [6, { width: 791, height: 524 }, ["tight", 2]]]) {
+    assert.deepEqual(summary(count, size, "laptop"), ["tight", 1]);
+    assert.deepEqual(summary(count, size, "other"), onSmallScreen);
+  }
 });
 
 test("the caption has a headline with the cause, and what comes next", () => {

@@ -19,6 +19,7 @@ class MediaQuery {
 }
 
 export const phone = new MediaQuery("(max-width: 700px)");
+export const laptop = new MediaQuery("(min-width: 1101px)");
 
 /** Whether a field can take the focus without opening a keyboard over the picture. */
 export const hasKeyboard = (): boolean => matchMedia("(hover: hover)").matches;

@@ -1,4 +1,6 @@
 // Chooses the stage's shape from its size and from which parts it has. CSS does the layout, and fit.ts tightens it if it overflows.
+//
+// On a laptop, a panel beside the stage shrinks the picture, but leaves its parts in order and its workers in rows.
 
 import { present, type Scene } from "./model/scene.ts";
 
@@ -13,8 +15,12 @@ export interface Size {
  */
 export type Shape = "wide" | "stacked" | "tight" | "narrow";
 
+export type Display = "laptop" | "projector" | "other";
+
 export interface Arrangement {
   shape: Shape;
+  /** Whether the stage is "tight" in less width than that shape needs. */
+  isSqueezed: boolean;
   fontPx: number;
   /** How far the text may shrink to make the picture fit. */
   fontMinPx: number;
@@ -34,7 +40,7 @@ const WIDTHS = {
   stacked: { traffic: 14, workers: 28, plane: 20 },
   tight: { traffic: 11.5, workers: 18, plane: 15.5 },
 };
-const FONT_PX = { min: 16, max: 19, planeAlone: 30 };
+const FONT_PX = { min: 16, max: 19, planeAlone: 30, squeezed: 14 };
 const PROJECTED_FONT_PX = { min: 18, max: 36, last: 12 };
 const INGRESS_EM = 5;
 const NARROW_EM = 35;
@@ -80,19 +86,30 @@ function chooseFontPx(scene: Scene, size: Size, isProjected: boolean): number {
   return Math.max(min, Math.min(max, Math.floor(Math.min(size.width / width, size.height / height))));
 }
 
-export function arrange(scene: Scene, size: Size, isProjected = false): Arrangement {
+/** Return whether the workers are too tall for one column, if each takes this height in em. */
+function isTooTall(scene: Scene, workerHeight: number, height: number): boolean {
+  const { rows, zones } = scene;
+  return rows.length > 4 && captionHeight(scene) + rows.length * workerHeight + zones.length * ZONE_EM > height;
+}
+
+export function arrange(scene: Scene, size: Size, display: Display): Arrangement {
   const { rows, traffic } = scene;
-  const fontPx = chooseFontPx(scene, size, isProjected);
-  const [width, height] = [size.width / fontPx, size.height / fontPx - captionHeight(scene)];
-  const workerHeight = width >= widthOf(scene, "stacked") ? WORKER_EM.withSideLabel : WORKER_EM.withTopLabel;
-  const isGrid =
-    rows.length > IN_ONE_COLUMN_MAX ||
-    (rows.length > 4 && rows.length * workerHeight + scene.zones.length * ZONE_EM > height);
+  const isProjected = display === "projector";
+  const keepsMap = display === "laptop" && !scene.isFleet;
+  const usualPx = chooseFontPx(scene, size, isProjected);
+  const hasWidthFor = (shape: SideBySide) => widthOf(scene, shape) <= size.width / usualPx;
+  const workerHeight = keepsMap || hasWidthFor("stacked") ? WORKER_EM.withSideLabel : WORKER_EM.withTopLabel;
+  const isGrid = rows.length > IN_ONE_COLUMN_MAX || isTooTall(scene, workerHeight, size.height / usualPx);
   const shapes = (["wide", "stacked", "tight"] as const).slice(
     isGrid || scene.isFleet || !traffic?.services.length ? 1 : 0,
   );
   const isWideEnough = size.width / (isProjected ? PROJECTED_FONT_PX : FONT_PX).min > NARROW_EM;
-  const shape = (isWideEnough && shapes.find((each) => widthOf(scene, each) <= width)) || "narrow";
+  const keepsRows = keepsMap && isWideEnough && !isGrid;
+  const isSqueezed = keepsRows && !hasWidthFor("tight");
+  const shape = isSqueezed ? "tight" : (isWideEnough && shapes.find(hasWidthFor)) || "narrow";
+  const fontPx = isSqueezed ? FONT_PX.squeezed : usualPx;
+  const width = size.width / fontPx;
+  const needsLowRows = keepsRows && isTooTall(scene, WORKER_EM.withTopLabel, size.height / fontPx);
 
   const room = shape === "narrow" ? width : width - widthBesideWorkers(scene, shape);
   const wantsWidth = scene.isAboutSizes && rows.length <= IN_ONE_COLUMN_MAX;
@@ -101,11 +118,12 @@ export function arrange(scene: Scene, size: Size, isProjected = false): Arrangem
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
   return {
     shape,
+    isSqueezed,
     fontPx,
     columns,
     isSized,
-    fontMinPx: isProjected ? PROJECTED_FONT_PX.last : FONT_PX.min,
-    hasSideLabels: room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual),
+    fontMinPx: isProjected ? PROJECTED_FONT_PX.last : isSqueezed || needsLowRows ? FONT_PX.squeezed : FONT_PX.min,
+    hasSideLabels: needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual),
     // On a narrow stage, all parts take their steps together, and the first one only lowers the pods.
     steps: {
       traffic: [...(shape === "narrow" ? [""] : []), "", "snug", "small"],

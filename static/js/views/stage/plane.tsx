@@ -64,7 +64,7 @@ export function PlaneView({
         </div>
       )}
       {cards.length > 0 && (
-        <div class={styles.cards}>
+        <div class={styles.cards} data-cards>
           {cards.map((card) => (
             <CardView key={card.key} view={view} card={card} />
           ))}

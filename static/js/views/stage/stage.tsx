@@ -4,6 +4,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { laptop } from "../../core/screen.ts";
 import { arrange, hasPlane, hasWorkers, type Size } from "./arrangement.ts";
 import { dragCable } from "./cable-drag.ts";
 import { CaptionView } from "./caption.tsx";
@@ -24,6 +25,8 @@ export interface StageProps extends View {
   size: Size;
   /** Whether time is passing on screen. */
   isRunning: boolean;
+  /** Whether it's a picture in some text, which no panel ever shrinks. */
+  isStill?: boolean;
   id?: string;
   /** Drawn above the workers. */
   children?: ComponentChildren;
@@ -41,7 +44,8 @@ export function Stage(view: StageProps): VNode {
   const root = useRef<HTMLDivElement>(null);
   const scene = buildScene(view);
   const { traffic, plane, caption } = scene;
-  const arrangement = arrange(scene, size, isProjected);
+  const display = isProjected ? "projector" : laptop.matches && !view.isStill ? "laptop" : "other";
+  const arrangement = arrange(scene, size, display);
   const { shape } = arrangement;
   const showsHeartbeats =
     view.setup.isLesson &&
@@ -67,6 +71,7 @@ export function Stage(view: StageProps): VNode {
       onFocusIn={onFocusIn}
       data-stage
       data-shape={shape}
+      data-squeezed={arrangement.isSqueezed || undefined}
       data-grid={arrangement.columns > 1 || scene.isFleet || undefined}
       data-projected={isProjected || undefined}
       data-alone={!hasWorkers(scene) || undefined}

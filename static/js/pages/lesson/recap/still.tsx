@@ -34,6 +34,7 @@ function showStill(element: HTMLElement, picture: StillPicture, fills: boolean):
     if (store.loaded && element.clientWidth)
       views.draw({ store }, picture, {
         isQuestionOpen: picture.isQuestionOpen,
+        isStill: true,
         size: fills ? size : { width: size.width, height: size.width * STAGE_RATIO },
       });
   }
