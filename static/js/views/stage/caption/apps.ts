@@ -93,18 +93,13 @@ export function failingPod(store: Tables, pod: PodRow, suggests = false): Report
   const [workload, { app: name, image, status }] = [store.table("workload")[pod.workload], pod];
   const isRollout = workload && workload.replicas > workload.updated && workload.images.includes(image);
   const flag = pod.ns === "default" ? "" : ` -n ${pod.ns}`;
-  const undo =
-    isRollout &&
-    suggests &&
-    claim("undo", { command: `kubectl rollout undo ${workload.kind.toLowerCase()}/${name}${flag}` });
+  const command = `kubectl rollout undo ${workload?.kind.toLowerCase()}/${name}${flag}`;
+  const stuck = suggests ? claim("undo", { command }) : claim("old-pods-stay");
   return {
     level: "warn",
     subject: { kind: "Pod", key: podKey(pod) },
     happened: [/Image/.test(status) ? claim("pull-fails", { name, image }) : claim("keeps-failing", { name, status })],
-    next: present(
-      isRollout ? claim("old-pods-stay") : !store.table("lost")[pod.node] && claim("kubelet-retries"),
-      undo,
-    ),
+    next: present(isRollout ? stuck : !store.table("lost")[pod.node] && claim("kubelet-retries")),
   };
 }
 
