@@ -88,7 +88,7 @@ def _tell_action(threads: Sequence[Thread], scene: Scene) -> Line:
     return Line([action, detail], light, scene.kubectl("get events"))
 
 
-def _tell_controller(scene: Scene) -> Line:
+def _tell_controller(scene: Scene) -> Line | None:
     key, params, app = scene.entry.reason.key, scene.entry.reason.params, scene.app
     command = f"describe deployment {app}"
     if key.startswith(AUTOSCALES):
@@ -96,6 +96,9 @@ def _tell_controller(scene: Scene) -> Line:
         usage = say("usage", **params) if {"used", "goal", "metric"} <= params.keys() else None
         sentences = [say("autoscaled", app=app, old=params["old"], new=params["new"]), usage]
     elif key == "deployment-scaled":
+        # During a rollout, the counts are only those of one ReplicaSet.
+        if scene.tables.get("workload", {}).get(scene.app_key, {}).get("wanted") != params["to"]:
+            return None
         sentences = [say("scaled", app=app, old=params["from"], new=params["to"])]
     elif key == "pod-evicted":
         command, sentences = "get pods -o wide", [say("tainted", node=params["node"])]

@@ -1,11 +1,12 @@
 """The story of a fault in the control plane: an election, or its effect on the quorum."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from functools import partial
 
 from simulation.kernel.units import Instant
 from simulation.kube.faults.outages import PROXY_LAG
 from simulation.kube.store.ledger import Entry
+from simulation.why.blame import family_of
 from simulation.why.harm import failing_services
 from simulation.why.steps import Cue, Line, Scene, say
 from simulation.why.subject import NO_QUORUM
@@ -13,6 +14,7 @@ from simulation.why.survey import Survey, short_name
 from simulation.why.thread import Thread
 from simulation.why.workers import describe_fault
 
+VACANCIES = ("office-vacant", "office-lost")
 STATUS = "etcdctl endpoint status --cluster -w table"
 LEASES = "kubectl get leases -n kube-system"
 READY = "kubectl get --raw /readyz"
@@ -37,7 +39,7 @@ def list_cues(thread: Thread) -> Iterator[Cue]:
     during = [each for each in survey.ledger.since(lost.id) if each.at < end]
     since = max(lost.at, fault.at)
     yield Cue("no-quorum", since, lost, _tell_quorum, since)
-    stopped = next((e for e in during if e.reason.key in ("office-vacant", "office-lost")), None)
+    stopped = next((e for e in during if e.reason.key in VACANCIES), None)
     refused = next((e for e in during if e.reason.key == "asked-in-vain"), None)
     for entry in sorted(filter(None, (stopped, refused)), key=lambda each: each.id):
         phase, tell = ("stopped", _tell_lease) if entry is stopped else ("refused", _tell_refusal)
@@ -57,6 +59,26 @@ def list_blockades(survey: Survey, since: Instant) -> Iterator[Cue]:
             if restored:
                 yield Cue("quorum", restored.at, restored, _tell_restored, restored.at)
             return
+
+
+def list_vacancies(survey: Survey, since: Instant, told: Container[int]) -> Iterator[Cue]:
+    """Yield the first other fault that took out an active controller or scheduler before requests stopped failing."""
+    until = max((each.at for each in survey.spans if each.harms), default=0)
+    until = survey.end if survey.spans[-1].harms else until
+    for fault in (e for e in survey.actions if family_of(e) and since <= e.at < until):
+        effects = survey.effects[fault.id]
+        vacancy = next((each for each in effects if each.reason.key in VACANCIES), None)
+        has_own_step = fault.id in told or any(each.reason.key in NO_QUORUM for each in effects)
+        if vacancy and not has_own_step:
+            last = survey.parts[fault.id][-1]
+            yield Cue("stopped", last.at, last, partial(_tell_vacancy, vacancy), last.at)
+            return
+
+
+def _tell_vacancy(vacancy: Entry, scene: Scene) -> Line:
+    office, node = vacancy.reason.params["office"], str(vacancy.reason.params["node"])
+    detail = say("office-vacant", office=office, node=node)
+    return Line([describe_fault(scene.survey, scene.entry), detail], [node], LEASES)
 
 
 def _find_restoration(survey: Survey, lost: Entry) -> Entry | None:

@@ -60,6 +60,8 @@ def weave(threads: list[Thread], main: Thread, left_out: int) -> Plot:
     start = plot[0][1].since
     if main.survey.outage:
         plot += [(main, cue) for cue in control_plane.list_blockades(main.survey, start)]
+        told = [each.action.id for each in threads]
+        plot += [(main, cue) for cue in control_plane.list_vacancies(main.survey, start, told)]
         plot += _list_fixes(threads)
     # The quorum explains the slow reaction that follows, so it comes right after the fault that lost it.
     in_order = sorted(

@@ -31,18 +31,8 @@ SETTLED: Duration = 600
 FINAL_PHASES = ("recovered", "serving", "majority", "takeover")
 DISPENSABLE = (
     *("starting", "unnoticed", "serving", "rollout", "no-endpoints", "waiting", "scaling"),
-    *(
-        "evicting",
-        "attempt",
-        "errors",
-        "killed",
-        "stuck",
-        "replacing",
-        "quorum",
-        "returning",
-        "fix",
-        "no-quorum",
-    ),
+    *("evicting", "attempt", "errors", "killed", "stuck", "replacing", "quorum", "returning"),
+    *("stopped", "fix", "no-quorum"),
 )
 """The phases that a long story loses, starting with the easiest to guess. Causes and endings always stay."""
 HASHED_NAME = re.compile(r"[a-z0-9.-]+-[a-z0-9]{5}\b")

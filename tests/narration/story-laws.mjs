@@ -166,7 +166,7 @@ const SENTENCES = {
   "nothing-heals": (truth, params) => hasVoters(truth, params) && !truth.writes,
   "power-on": (truth, { count, nodes }) => hasPower(["off"])(truth, { nodes }) && truth.voters + count === majorityOf(truth),
   "pods-stay": ({ routes }) => !isFailing(routes),
-  "office-vacant": (truth, { office, node }, { before }) => before.offices[office] === node && areOut(truth, { nodes: node }),
+  "office-vacant": (truth, { office, node }, step) => momentsOf(step).some(({ offices }) => offices[office] === node) && areOut(truth, { nodes: node }),
   "office-lost": (truth, { office }) => office in truth.offices && !truth.writes,
   "office-taken": ({ offices }, { office, node }) => offices[office] === node,
   timeout: (_, { node }, { story }) => votersOf(story.at(-1).truth, node).includes(node),

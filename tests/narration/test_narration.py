@@ -36,7 +36,7 @@ SCRIPTS = [
     "default: kubectl delete service pay; watch 5",
     "five-control-plane-nodes: power-off zone/b; watch 25",
     "default: power-off cp-1; watch 40; power-on cp-1; watch 2; power-off worker-3; watch 10; cut cp-3; watch 2",
-    "default: kubectl set image deploy/web web=shop.local/web:1.5; watch 10",
+    "default: kubectl set image deploy/web web=shop.local/web:1.5; watch 10; kubectl scale deploy/web --replicas=5; watch 2",
     "default: power-off worker-3; watch 15; power-off worker-2; watch 10",
     "default: power-off worker-3; watch 15; kubectl taint node worker-3 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; watch 25",
 ]

@@ -174,6 +174,11 @@ def patch_of(app, **container):
             "power-off worker-1; power-off worker-4; wait 100; add-worker; wait 400",
             ["worker-1 and worker-4 lost power", "No ingress controller", "worker-5 was added"],
         ),
+        (
+            "default",
+            "power-off worker-3; wait 30; power-off cp-1; wait 60",
+            ["worker-3 lost", "cp-1 lost power. The active kube-controller-manager was on cp-1"],
+        ),
         ("default", "power-off zone/a; wait 60", ["Zone a", "Without cp-1 and cp-3", "no quorum"]),
         (
             "default",
