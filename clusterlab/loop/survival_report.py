@@ -29,10 +29,10 @@ def describe_try(
     trial = level.choose_trial(disaster)
     if is_opening and trial:
         title = Wording(gettext).sentence(trial.failure.title)
-        values = {"failure": title, "count": f"{trial.lost:,}"}
+        values = {"failure": title, "app": trial.worst[0].name}
         outcome, headline, detail = (
             LOST,
-            gettext("%(failure)s: %(count)s requests fail.") % values,
+            gettext("%(failure)s, and requests to %(app)s fail.") % values,
             "",
         )
     else:

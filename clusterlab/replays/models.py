@@ -49,6 +49,8 @@ class StoredReplay(models.Model):
     has_secrets = models.BooleanField(default=False)
     allows_copies = models.BooleanField(default=False)
     """Whether it offers Try it from here."""
+    is_for_course = models.BooleanField(default=True, db_default=True)
+    """Whether a draft's owner wants it in their course. `course` is only set once it's published."""
     created_at = models.DateTimeField(auto_now_add=True)
     viewed_on = models.DateField(default=timezone.localdate)
 

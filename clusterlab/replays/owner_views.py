@@ -147,6 +147,7 @@ def _save_settings(
         status=status,
         allows_copies=form.cleaned_data["allows_copies"] and replay.checkpoints.exists(),
         course=course if is_in_course else None,
+        is_for_course=form.cleaned_data["is_in_course"],
     )
 
 

@@ -35,7 +35,7 @@ def test_a_visitor_goes_from_the_home_page_through_two_levels_without_typing(vis
     page.goto(visitor.site.url)
     page.locator("main").get_by_role("link", name="Survival challenges").click()
     page.get_by_role("button", name="Survive any one node").click()
-    read(visitor, re.compile(r"worker-2 loses power: [\d,]+ requests fail"))
+    read(visitor, "worker-2 loses power, and requests to pay fail.")
     see_worker(visitor, "worker-2")
     expect(page.get_by_role("button", name="Scale pay up")).to_have_count(0)
     assert visitor.axe_violations() == []

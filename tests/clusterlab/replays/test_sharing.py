@@ -131,6 +131,9 @@ def test_a_course_shows_a_classs_replay_until_its_owner_is_deleted():
     url = share.removesuffix("/share")
     assert teacher.post(path).url == share and url not in absent.get(f"/courses/{course.id}").text
 
+    assert 'name="is_in_course" checked' in teacher.get(share).text
+    teacher.post(share, {"title": "Week 1", "save": ""})
+    assert 'name="is_in_course">' in teacher.get(share).text
     teacher.post(share, {"title": "Week 1", "is_in_course": "on"})
     delete_class(hall.room)
 
