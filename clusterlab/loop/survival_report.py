@@ -13,6 +13,7 @@ from simulation.kernel.records import Json
 from simulation.projection.frame import CAUSES
 from simulation.rematch.match import WON, compare
 from simulation.rematch.playback import describe_losses
+from simulation.rematch.report import explain_win, find_survivors
 from simulation.rematch.trial import Trial
 from simulation.why.sentences import put_into_words
 from simulation.why.steps import say
@@ -95,7 +96,7 @@ def _judge(level: LevelTry, trial: Trial | None, disaster: Disaster, is_protecte
                 rule + findings[name],
             )
     if trial and trial.result.status == FAILED:
-        return _explain_loss(trial, disaster, is_protected)
+        return _explain_loss(level, trial, disaster, is_protected)
     for name, check in checks.items():
         if not check or not check.budget:
             return (
@@ -111,22 +112,26 @@ def _judge(level: LevelTry, trial: Trial | None, disaster: Disaster, is_protecte
             gettext("What could you do without?"),
         )
     assert trial is not None
-    app = next((e.name for e in trial.apps if e.key == disaster.app), trial.apps[0].name)
-    headline = _words(say("survived" if trial.lost_to_cluster else "no-loss", app=app))
-    excuse = [_words(say("cluster-loss", count=trial.lost_to_cluster))] * bool(
-        trial.lost_to_cluster
-    )
+    app = next((each for each in trial.apps if each.key == disaster.app), trial.apps[0])
+    headline = _words(say("survived" if trial.lost_to_cluster else "no-loss", app=app.name))
+    survivors = find_survivors(level.survival.prepared[0], trial, app)
+    reasons = map(_words, explain_win(trial, app.name, len(survivors)))
     praise = [describe_budget(budget[1], cost, True)["verdict"]] if budget else []
-    return WON, headline, " ".join(excuse + praise)
+    return WON, headline, " ".join([*reasons, *praise])
 
 
-def _explain_loss(trial: Trial, disaster: Disaster, is_protected: bool) -> Verdict:
+def _explain_loss(level: LevelTry, trial: Trial, disaster: Disaster, is_protected: bool) -> Verdict:
     app, cell = max(
         ((each, trial.result.cells[each.key]) for each in trial.apps),
         key=lambda pair: (pair[1].status == FAILED, pair == trial.worst),
     )
     outcome = compare(disaster.losses.get(trial.failure.kind, 0), trial)
-    if outcome == WON or (app.key not in disaster.victims and not trial.is_stuck):
+    failed_kinds = {each.failure.kind for each in level.trials if each.result.status == FAILED}
+    if disaster.kind and disaster.kind not in failed_kinds:
+        headline = gettext("You prevented the first disaster, but %(app)s fails in this one.") % {
+            "app": app.name
+        }
+    elif outcome == WON or (app.key not in disaster.victims and not trial.is_stuck):
         headline = gettext("%(app)s didn’t survive this failure.") % {"app": app.name}
     else:
         headline = _words(say(outcome, app=app.name))

@@ -7,6 +7,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 from msgspec.structs import asdict
 
+from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks.check_text import describe_required
 from clusterlab.content.tasks.level import find_budget
 from clusterlab.content.tasks.schema import Task
@@ -62,6 +63,7 @@ def _describe_level(task: Task, language: str) -> Json:
     rules = (name for name, each in task.definition.checks.items() if not each.budget)
     return {
         "goal": text.summary,
+        "lesson": task.definition.lesson if task.definition.lesson in all_lessons() else "",
         "rules": [
             text.checks[name].text[0] for name in rules if not task.definition.checks[name].survives
         ],

@@ -4,12 +4,13 @@ from collections.abc import Callable, Iterator
 
 from simulation.chaos.apps import is_live, pods_of
 from simulation.chaos.fixes import list_fixes
-from simulation.chaos.report import DRAIN, NODE, TRAFFIC, Plan
+from simulation.chaos.report import DRAIN, NODE, ROLLOUT, TRAFFIC, App, Plan
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
 from simulation.rematch.match import BETTER, STUCK, WON, Match, Verdict
 from simulation.rematch.playback import TrialPlayback, describe_losses
 from simulation.rematch.trial import Trial
+from simulation.scenarios.runner import Snapshot
 from simulation.why.sentences import put_into_words
 from simulation.why.steps import say
 
@@ -25,7 +26,7 @@ def describe_match(match: Match, translate: Translate) -> Json:
 def describe_verdict(match: Match, verdict: Verdict, translate: Translate) -> Json:
     """Return how a try compares with the first one, and its recording."""
     outcome, trial, _, start = verdict
-    app, survivors = match.weak_apps[-1].name, _find_survivors(match, verdict)
+    app, survivors = match.weak_apps[-1].name, find_survivors(start, trial, match.weak_apps[-1])
     headline = say(outcome, app=trial.worst[0].name, count=trial.lost)
     if outcome == WON:
         headline = say("survived" if trial.lost_to_cluster else "no-loss", app=app)
@@ -66,34 +67,42 @@ def _hint(trial: Trial, translate: Translate) -> Json:
     }
 
 
-def _find_survivors(match: Match, verdict: Verdict) -> list[str]:
-    """Return the weak app's pods that the failure didn't touch."""
-    world, target = verdict.start.thaw().world, verdict.trial.failure.id
+def find_survivors(start: Snapshot, trial: Trial, app: App) -> list[str]:
+    """Return an app's pods that a failure didn't touch. A rollout, or a drain of every worker, touches them all."""
+    world, target = start.thaw().world, trial.failure.id.rpartition("/")[2]
+    if trial.failure.kind == ROLLOUT or trial.failure.id == DRAIN:
+        return []
     return [
         pod.metadata.name
-        for pod in pods_of(world, match.weak_apps[-1].key)
+        for pod in pods_of(world, app.key)
         if is_live(world, pod)
         and target not in (pod.spec.node_name, world.machines[pod.spec.node_name].zone)
     ]
 
 
-def _explain(match: Match, verdict: Verdict, survivors: int) -> Iterator[Reason]:
-    trial, app = verdict.trial, match.weak_apps[-1].name
-    before, after = (each.worst[1].recovery_ms for each in (match.first, trial))
-    if verdict.outcome != WON:
-        if verdict.outcome == BETTER and before and after and after < before:
-            yield say("sooner", time=before - after)
-        yield from trial.worst[1].causes[:1]
-        if trial.lost and after is None and before is not None:
-            yield say("never-back")
-    elif match.repeat.kind == TRAFFIC:
+def explain_win(trial: Trial, app: str, survivors: int) -> Iterator[Reason]:
+    """Yield how an app got through a trial."""
+    if trial.failure.kind == TRAFFIC:
         yield say("kept-up", app=app)
     elif survivors:
         yield say("took-over" if survivors == 1 else "others-took-over", app=app)
-    elif match.repeat.kind == DRAIN:
+    elif trial.failure.kind in (DRAIN, ROLLOUT):
         yield say("drain-waited", app=app)
-    if verdict.outcome == WON and trial.lost_to_cluster:
+    if trial.lost_to_cluster:
         yield say("cluster-loss", count=trial.lost_to_cluster)
+
+
+def _explain(match: Match, verdict: Verdict, survivors: int) -> Iterator[Reason]:
+    trial, app = verdict.trial, match.weak_apps[-1].name
+    before, after = (each.worst[1].recovery_ms for each in (match.first, trial))
+    if verdict.outcome == WON:
+        yield from explain_win(trial, app, survivors)
+        return
+    if verdict.outcome == BETTER and before and after and after < before:
+        yield say("sooner", time=before - after)
+    yield from trial.worst[1].causes[:1]
+    if trial.lost and after is None and before is not None:
+        yield say("never-back")
 
 
 def _describe_cost(match: Match, verdict: Verdict) -> Iterator[Reason]:

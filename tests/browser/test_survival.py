@@ -52,7 +52,7 @@ def test_a_visitor_goes_from_the_home_page_through_two_levels_without_typing(vis
     press(visitor, "Try again", "Scale web down", "Scale web down")
     read(visitor, "1 of 1.25 cores", "#budget")
     press(visitor, "Break it again")
-    read(visitor, "You matched the best known cost!")
+    read(visitor, "The other pay pod took over. You matched the best known cost!")
     expect(page.locator("#loop")).to_contain_text(re.compile(r"7,\d{3} failed.*0 failed"))
     assert visitor.axe_violations() == []
 
@@ -89,6 +89,24 @@ def test_a_test_holds_up_no_input_and_its_late_result_leaves_the_picture_alone(v
 
     expect(page.locator("#notice")).to_contain_text("You did something else during the test")
     expect(page.locator("#loop")).to_have_count(0)
+
+
+def test_a_try_says_that_edits_have_to_be_applied_and_returns_to_the_editor(visit: Visit):
+    visitor = visit()
+    page = visitor.page
+    page.goto(visitor.submit("/tasks/start", mode="practice", task="survive-any-node"))
+    press(visitor, "Try to prevent it", "Editor")
+    editor = page.locator("#editor .cm-content")
+    expect(editor).to_contain_text("replicas: 4")
+    editor.press("Control+End")
+    editor.press_sequentially("# A note")
+
+    press(visitor, "Break it again")
+    read(visitor, "No better: pay still lost requests. Your edits to shop.yaml don’t count")
+    press(visitor, "Try again")
+    page.locator("#editor").get_by_role("button", name="Apply").click()
+
+    expect(page.locator("[data-caption]")).to_contain_text("When you’re ready")
 
 
 def test_homework_has_a_checklist_and_the_chaos_test(visit: Visit) -> None:

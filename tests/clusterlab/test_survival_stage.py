@@ -97,6 +97,21 @@ def test_a_verdict_says_when_the_budget_or_a_rule_decided(lines, outcome, said):
     assert report["next"] == FIRST
 
 
+def test_a_verdict_gives_credit_for_the_opening_disaster_when_another_one_decides():
+    learner = Candidate(task="survive-a-flash-sale").open()
+    disaster = play(learner, "opening")["disaster"]
+    learner.run("kubectl autoscale deployment web --cpu=75% --min=1 --max=10")
+
+    assert "You prevented the first" in play(learner, "try", disaster=disaster)["headline"]
+
+
+def test_a_paused_rollout_is_named_as_the_reason_why_nothing_was_played():
+    learner = Candidate(task="survive-a-release").open()
+    learner.run("kubectl rollout pause deployment checkout")
+
+    assert "checkout is paused" in play(learner, "try")["detail"]
+
+
 def test_the_cheapest_win_is_saved_while_the_attempt_stays_open():
     learner = Candidate(task=FIRST).open()
 

@@ -75,7 +75,11 @@ class Survival:
         for kind in check.survives:
             failures = [each for each in plan.failures if each.kind == kind]
             if not failures:
-                return Defeat([reason("nothing-to-try", kind=kind)] if plan.apps else plan.notes)
+                return Defeat(
+                    (plan.untested or [reason("nothing-to-try", kind=kind)])
+                    if plan.apps
+                    else plan.notes
+                )
             for failure in failures:
                 result = self.run_trial(failure).result
                 if result.why_not_tested:

@@ -39,18 +39,20 @@ export function LevelBar({
   meter: ComponentChildren;
   children: ComponentChildren;
 }): VNode {
-  const isOpen = session.panel === "terminal";
+  const opener = (id: string, label: string) => {
+    const isOpen = session.panel === id;
+    return (
+      <Button data-opens={id} aria-expanded={isOpen} onClick={() => session.tools.choose(isOpen ? "" : id, true)}>
+        {label}
+      </Button>
+    );
+  };
   return (
     <section id="controls" class={styles.bar} aria-label={t("Challenge")}>
       {meter}
       {children}
-      <Button
-        data-opens="terminal"
-        aria-expanded={isOpen}
-        onClick={() => session.tools.choose(isOpen ? "" : "terminal", true)}
-      >
-        {t("Terminal")}
-      </Button>
+      {opener("editor", t("Editor"))}
+      {opener("terminal", t("Terminal"))}
     </section>
   );
 }

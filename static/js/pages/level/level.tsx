@@ -42,6 +42,8 @@ export class Level implements Narrator {
   /** The cluster can't be changed before its disaster has played. */
   @tracked accessor #isOpening: boolean;
   #opening?: Report;
+  /** The panel that the latest trial closed. */
+  #tool = "";
   readonly #openingRequest: Promise<void>;
 
   constructor(
@@ -65,7 +67,15 @@ export class Level implements Narrator {
     const { store } = this.session.lab;
     const still = { controls: null, captionActions: () => [] };
     const played = report.trials.find((each) => each.is_played)!;
-    if (trial.isSettingUp) return { ...still, caption: caption("", t("First, the pods settle in for a normal day.")) };
+    if (trial.isSettingUp)
+      return {
+        ...still,
+        caption: caption(
+          "",
+          t("First, the test runs a normal day."),
+          t("Pods may be replaced, or scaled to the usual traffic."),
+        ),
+      };
     if (!trial.isOver) return { ...still, caption: caption(captionOf(store).level && "warn", `${played.title}…`) };
     const why = store.isProtected || played.is_survived ? [] : [this.#whyButton(report)];
     if (report === this.#opening) {
@@ -81,7 +91,11 @@ export class Level implements Narrator {
     const again = { label: isDearer ? t("Try for less") : t("Try another way"), onClick: () => this.#prepare() };
     return {
       ...still,
-      caption: caption(isWon ? "ok" : report.outcome === "lost" ? "bad" : "warn", report.headline, report.detail),
+      caption: caption(
+        isWon ? "ok" : report.outcome === "lost" ? "bad" : "warn",
+        report.headline,
+        (!isWon && this.#unapplied) || report.detail,
+      ),
       captionActions: () => (isWon ? [again] : why),
     };
   }
@@ -117,6 +131,11 @@ export class Level implements Narrator {
     return this.attempt.state.tasks[0].has_commands;
   }
 
+  get #unapplied(): string {
+    const name = this.attempt.unappliedFile;
+    return name && t("Your edits to {name} don’t count until you apply them.", { name });
+  }
+
   /** The goal stays, but it never hides trouble in the lab. */
   #preparation(): Picture {
     const { attempt, session, data } = this;
@@ -125,7 +144,8 @@ export class Level implements Narrator {
     const isTrouble = !store.isProtected && (live.level === "warn" || live.level === "bad");
     const advice = this.#hasCommands ? t("When you’re ready, break it again.") : t("What would you change?");
     const report = this.#latest;
-    const note = report?.outcome === "disallowed" ? report.detail : report?.demand || advice;
+    const isDisallowed = report?.outcome === "disallowed";
+    const note = this.#unapplied || (isDisallowed ? report.detail : report?.demand) || advice;
     const hint = {
       label: t("Hint"),
       isBusy: attempt.pending.includes("hint"),
@@ -134,7 +154,7 @@ export class Level implements Narrator {
     return {
       hidesFaults: true,
       caption: caption(
-        isTrouble ? live.level : "",
+        isTrouble ? live.level : isDisallowed ? "warn" : "",
         data.goal,
         isTrouble ? live.happened : session.panel === "hints" ? "" : note,
       ),
@@ -201,12 +221,14 @@ export class Level implements Narrator {
     if (!report.recording) return say(report.headline);
     this.showsRules = false;
     const shown = (this.#shown = { trial: new Trial(this.session, report as RecordedTrial), report });
+    this.#tool = this.session.tools.shown;
     shown.trial.play(() => (this.#shown = null));
   }
 
   #prepare(): void {
     this.showsRules = false;
     this.session.actions.look(null);
+    if (!phone.matches && this.#tool) this.session.tools.show(this.#tool);
   }
 }
 

@@ -37,7 +37,11 @@ function startLevel(session: LabSession): void {
 
 function Stage({ narrator }: { narrator: Level }): VNode {
   const { session } = narrator.loop;
-  const hints = { id: "hints", label: t("Hints"), content: <Hints attempt={attempt} language={task.language} /> };
+  const hints = {
+    id: "hints",
+    label: t("Hints"),
+    content: <Hints attempt={attempt} language={task.language} lesson={level.lesson} />,
+  };
   const areas = labAreas(session, { panels: [{ ...hints, isUnlisted: !hasHints(attempt, session) }] });
   const rules = <Rules attempt={attempt} task={task} level={level} onClose={() => (narrator.showsRules = false)} />;
   const content = narrator.showsRules ? rules : areas.picture.content;

@@ -46,7 +46,7 @@ export function Rules({
 }
 
 /** One hint at a time, starting with the latest. */
-export function Hints({ attempt, language }: AttemptProps & { language: string }): VNode {
+export function Hints({ attempt, language, lesson }: AttemptProps & { language: string; lesson: string }): VNode {
   const { hints, hints_left: left } = attempt.state;
   const [stepsBack, setStepsBack] = useState(0);
   const index = hints.length - 1 - stepsBack;
@@ -64,6 +64,11 @@ export function Hints({ attempt, language }: AttemptProps & { language: string }
           {!stepsBack && !left ? t("No more hints") : hints.length ? t("Next hint") : t("Hint")}
         </TaskButton>
       </footer>
+      {lesson && (
+        <a href={`/lesson/${lesson}`} target="_blank">
+          {t("Take the lesson about this")}
+        </a>
+      )}
     </div>
   );
 }

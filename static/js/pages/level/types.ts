@@ -12,6 +12,8 @@ export interface Budget {
 
 export interface LevelData {
   goal: string;
+  /** The name of the lesson that teaches this, or "". */
+  lesson: string;
   rules: Text[];
   budget: Budget | null;
 }

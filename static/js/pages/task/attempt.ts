@@ -47,6 +47,8 @@ export class Attempt {
   @tracked private accessor isStale = false;
   /** Whether the learner has asked for a check, or made a change that starts one. */
   @tracked private accessor hasTried = false;
+  /** A file that was edited after the last command that used it, or "". */
+  @tracked accessor unappliedFile = "";
   readonly inputs = new InputQueue();
   editor?: { save(): unknown; maySubmit(): Promise<boolean> };
 

@@ -72,6 +72,7 @@ function openLab(attempt: Attempt, task: Task): LabSession {
   }
 
   function recordChange(line: string, file: string): void {
+    attempt.unappliedFile = "";
     attempt.act("command", { line, file });
     checkSoon();
   }
@@ -84,6 +85,7 @@ function openLab(attempt: Attempt, task: Task): LabSession {
     // `kubectl edit` is recorded with its text when the editor applies it.
     if (editsObject || recorded.has(command)) return;
     recorded.add(command);
+    if (!isReadOnly && line.includes(attempt.unappliedFile)) attempt.unappliedFile = "";
     attempt.act("command", { line, file: !isReadOnly && line.includes(files.target.name) ? files.text : "" });
   }
 
@@ -91,7 +93,10 @@ function openLab(attempt: Attempt, task: Task): LabSession {
     isExam: mode === "exam",
     sent: recordChange,
     // A saved file changes nothing until it's applied, and a needless chaos test would replace the one to compare with.
-    stored: () => session.chaosDriver || checkSoon(),
+    stored(name) {
+      attempt.unappliedFile = name;
+      if (!session.chaosDriver) checkSoon();
+    },
     outputKey: `clusterlab.task-output.${id}`,
     listener: {
       typed: ignore,
