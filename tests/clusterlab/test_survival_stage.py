@@ -100,7 +100,7 @@ def test_a_verdict_says_when_the_budget_or_a_rule_decided(lines, outcome, said):
 def test_a_verdict_gives_credit_for_the_opening_disaster_when_another_one_decides():
     learner = Candidate(task="survive-a-flash-sale").open()
     disaster = play(learner, "opening")["disaster"]
-    learner.run("kubectl autoscale deployment web --cpu=75% --min=1 --max=10")
+    learner.run("kubectl autoscale deployment web --cpu=90% --min=1 --max=10")
 
     assert "You prevented the first" in play(learner, "try", disaster=disaster)["headline"]
 
