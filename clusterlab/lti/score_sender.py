@@ -72,7 +72,7 @@ def _deliver(score: Score, grade: scoring.Grade, message: dict[str, Any]) -> Non
     student, assignment = score.member.student, score.link.assignment
     # Moodle refuses a score unless its timestamp is later by whole seconds.
     timestamp = max(int(clock.time()), score.timestamp + 1)
-    # It's clearable from now on, in case the worker dies or another link takes the cell over meanwhile.
+    # It's clearable from now on, in case the worker dies or another link takes the cell over first.
     if not _unchanged(score).update(timestamp=timestamp, sent={}, is_clearable=True):
         return
     worked_at = None if message == NO_SCORE else scoring.last_worked_at(student, assignment, grade)

@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from simulation.chaos.apps import find_workload, wanted_pods
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.faults.outage_log import Outage
@@ -42,7 +43,7 @@ def _tell_present(rest: Reason | None, scene: Scene) -> Line | None:
         harms = [e for e in scene.survey.span_at(scene.at).harms if e.service == thread.service]
         is_overload = any(each.cause == "overloaded" for each in harms)
         cause = say("overloaded", app=short_name(thread.service)) if is_overload else None
-        weakness = _find_weakness(thread)
+        weakness = _find_weakness(scene)
         details = [weakness, problem] if any(e.nodes for e in harms) else [problem, weakness]
         light = [*_parts(scene), *hurt_parts(scene)]
         return Line([say("still-failing"), rest, cause, *details], light, command)
@@ -75,12 +76,11 @@ def _tell_cost(outage: Outage, time: int, rest: Reason | None, scene: Scene) -> 
     cost = say(key, time=time, count=count, seconds=max(1, outage.failing_for // SECOND))
     if not outage.is_preventable:
         return Line([cost, rest, say("not-the-app")], ["ingress"], command)
-    return Line(
-        [cost, rest, _find_weakness(scene.thread), find_problem(scene)], _parts(scene), command
-    )
+    return Line([cost, rest, _find_weakness(scene), find_problem(scene)], _parts(scene), command)
 
 
-def _find_weakness(thread: Thread) -> Reason | None:
+def _find_weakness(scene: Scene) -> Reason | None:
+    thread = scene.thread
     survey, app = thread.survey, short_name(thread.app)
     tolls = [each for each in thread.tolls if each.harm.service == thread.service]
     if not app or (harm := find_worst(tolls)) is None:
@@ -101,6 +101,9 @@ def _find_weakness(thread: Thread) -> Reason | None:
     if worst in GAPS and thread.first("rollout-", "evicted-by-drain") and not blocker:
         return say(GAPS[worst], app=app)
     lost = sum(host in nodes for host in hosts)
+    workload = find_workload(scene.world, thread.app) if drained and not harm.nodes else None
+    if workload and 0 < lost == len(hosts) < wanted_pods(workload):
+        return say("hasty-drain", app=app)
     if len(hosts) == 1:
         return say("no-second-pod", app=app) if lost else None
     key = "none-left" if lost == len(hosts) else "too-few-left"

@@ -72,6 +72,7 @@ SENTENCES = {
     "why-left-out-one": "One more failure also caused errors, but isn’t shown here.",
     "why-left-out": "{count} more failures also caused errors, but aren’t shown here.",
     "why-no-second-pod": "The weak spot: {app} had no second pod to take over.",
+    "why-hasty-drain": "The weak spot: nothing made the drain wait for another {app} pod to be ready.",
     "why-too-few-left": "The weak spot: {app} lost {lost} of its {total} pods.",
     "why-none-left": "The weak spot: {app} lost all of its pods.",
     "why-no-headroom": "The weak spot: {app} had too few pods for that much traffic.",

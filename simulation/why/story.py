@@ -46,7 +46,13 @@ def tell_story(load: Callable[[Instant], History | None], about: str, now: Insta
     latest = load(now)
     subject = find_subject(Playback(latest).play_to(now), about) if latest else None
     history = load(subject.actions[0].at) if subject else None
-    return _tell(history, subject, about, now) if subject and history else []
+    if not (subject and history):
+        return []
+    if steps := _tell(history, subject, about, now):
+        return steps
+    # After an update, the replay can number its ledger entries differently than the latest checkpoint does.
+    replayed = find_subject(Playback(history).play_to(now), about)
+    return _tell(history, replayed, about, now) if replayed and replayed != subject else []
 
 
 def tell_latest_story(history: History, lab: Lab, first_entry: int) -> list[Step]:

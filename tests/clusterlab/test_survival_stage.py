@@ -105,6 +105,12 @@ def test_a_verdict_gives_credit_for_the_opening_disaster_when_another_one_decide
     assert "You prevented the first" in play(learner, "try", disaster=disaster)["headline"]
 
 
+def test_why_blames_a_drain_that_did_not_wait_rather_than_the_number_of_pods():
+    steps = play(Candidate(task="survive-maintenance-night").open(), "why")["steps"]
+
+    assert "nothing made the drain wait" in steps[-1]["sentences"][1]
+
+
 def test_a_paused_rollout_is_named_as_the_reason_why_nothing_was_played():
     learner = Candidate(task="survive-a-release").open()
     learner.run("kubectl rollout pause deployment checkout")

@@ -102,6 +102,7 @@ const SENTENCES = {
   "all-pods-there": (truth, { app }, step) => countsOf(step, app).some((count) => ranThere(truth, { app, lost: count, total: count }, step)),
   "none-left": (truth, { app }, step) => countsOf(step, app).some((count) => lostPods(truth, { app, lost: count, total: count }, step)),
   "too-few-left": lostPods,
+  "hasty-drain": (truth, { app }, step) => truth.templates[app].replicas > 1 && momentsOf(step).some((each) => !readyPods(each, app).length),
   "no-headroom": (_, { app }, step) => momentsOf(step).some((truth) => isOverloaded(truth, app)),
   "early-traffic": (truth, { app }) => podsOfApp(truth, app).some(({ probes }) => !probes.includes("readiness")),
   "early-exit": (truth, { app }, { before }) => podsOfApp(before, app).some(({ key }) => !readyPods(truth, app).some((pod) => pod.key === key)),

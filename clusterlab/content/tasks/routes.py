@@ -1,4 +1,4 @@
-"""Finds the routes that worked when a task opened, and don't work any more."""
+"""Finds the routes that worked when a task opened, and no longer do."""
 
 from collections.abc import Container, Iterator
 from contextlib import suppress
