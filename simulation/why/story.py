@@ -31,7 +31,7 @@ SETTLED: Duration = 600
 FINAL_PHASES = ("recovered", "serving", "majority", "takeover")
 DISPENSABLE = (
     *("starting", "unnoticed", "serving", "rollout", "no-endpoints", "waiting", "scaling"),
-    *("evicting", "attempt", "errors", "killed", "stuck", "replacing", "quorum", "returning"),
+    *("evicting", "errors", "killed", "stuck", "attempt", "replacing", "quorum", "returning"),
     *("stopped", "fix", "no-quorum"),
 )
 """The phases that a long story loses, starting with the easiest to guess. Causes and endings always stay."""

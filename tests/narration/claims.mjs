@@ -92,7 +92,7 @@ export const CLAIMS = {
   "unknown-host": (truth, { name }) => podsOf(truth, name).some(({ key }) => truth.cannotCall.includes(key)),
   // The tests of simulation/projection/problems check the words of each reason.
   problem: (truth, { name, service, reason }) =>
-    Boolean(reason.key) && (Boolean(service) || name in truth.templates || truth.pods.some(({ key }) => key.includes(`/${name}`)) || !isUnharmed(truth)),
+    Boolean(reason.key) && (Boolean(service) || name in truth.templates || truth.jobs.includes(name) || truth.pods.some(({ key }) => key.includes(`/${name}`)) || !isUnharmed(truth)),
   off: (truth, { name }) => isOff(truth, name),
   booting: ({ machines }, { name }) => machines[name].power === "booting",
   cut: ({ machines }, { name }) => machines[name].power === "on" && !machines[name].isHeard,
