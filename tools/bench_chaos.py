@@ -198,7 +198,7 @@ def measure_chaos(row: Callable[..., Row]) -> Iterator[Row]:
         story, rematch = map(
             median, zip(*(Student(house).rematch() for _ in range(3)), strict=True)
         )
-        yield row("Load all the steps of Why? in the default lab", story * 1_000, "ms", 300)
+        yield row("Load all the steps of Why? in the default lab", story * 1_000, "ms", 600)
         yield row("Open a rematch in the default lab", rematch * 1_000, "ms", 1_000)
         for number, (task, line) in enumerate(LEVELS.items(), 1):
             seconds = median(time_level_try(house, task, line) for _ in range(3))

@@ -6,6 +6,7 @@ from clusterlab.runtime.host.exam_frames import ExamFrameFolder
 from simulation.lab.lab import Lab, RefusedCommand
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.runner import Runner
+from tests.narration.stories import JournaledLab
 from tests.support.engine.terminals import a_lab, do
 
 OVERLAP = (
@@ -175,3 +176,11 @@ def test_a_lost_nodes_pods_stop_naming_the_deployment_that_orphaned_them():
     Runner(lab).run(["kubectl delete deployment pay --cascade=orphan"])
 
     assert "default/Deployment/pay" not in folder.snapshot()["lost"]["worker-3"]["tolerations"]
+
+
+def test_a_repair_in_the_same_instant_as_another_fault_ends_its_errors():
+    script = "cut worker-3; wait 9; power-off worker-2; wait 0; heal worker-3; wait 30"
+
+    routes = JournaledLab("default").play(script).lab.world.traffic.state.routes
+
+    assert not any(routes["shop.local/pay"].rates.failed.values())

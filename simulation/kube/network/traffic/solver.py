@@ -78,6 +78,12 @@ def unfreeze_proxy_cache(cluster: NetworkCluster, machine: str) -> None:
 
 def solve(cluster: NetworkCluster, event: Event) -> None:
     """Settle the totals so far and find the rates that hold from now on."""
+    _solve(cluster, event)
+    # A command can still arrive in this instant, as in a paused lab, and its change needs another solve.
+    cluster.traffic.state.solve_due = -1
+
+
+def _solve(cluster: NetworkCluster, event: Event) -> None:
     state = cluster.traffic.state
     if _can_wait(cluster, event) or _is_as_solved(cluster):
         # The rates stay, so the totals can be settled later, and come out the same.
