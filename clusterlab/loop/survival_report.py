@@ -101,7 +101,7 @@ def _judge(level: LevelTry, trial: Trial | None, disaster: Disaster, is_protecte
         if not check or not check.budget:
             return (
                 DISALLOWED,
-                gettext("Your apps have to work on a normal day, too."),
+                gettext("This design didn’t pass."),
                 findings[name],
             )
     budget, cost = find_budget(definition), cost_of(definition, graded)
