@@ -178,14 +178,18 @@ def test_an_existing_state_folder_is_closed_to_users_who_cant_write_to_it(
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can become another user")
-def test_a_state_folder_of_another_user_still_works(short_tmp_path: Path) -> None:
+def test_a_state_folder_of_another_user_still_works(
+    short_tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # The other user may not be allowed into the folder's parents.
+    monkeypatch.chdir(short_tmp_path)
     short_tmp_path.chmod(0o2775)
     (short_tmp_path / "clusterlab.sqlite3").touch(0o644)
     os.chown(short_tmp_path / "clusterlab.sqlite3", 4321, -1)
 
     os.seteuid(4321)
     try:
-        make_private(short_tmp_path)
+        make_private(Path())
     finally:
         os.seteuid(0)
 
