@@ -88,8 +88,9 @@ def _find_restoration(survey: Survey, lost: Entry) -> Entry | None:
 
 
 def _find_absent(scene: Scene) -> list[str]:
-    """Return the voters outside the largest group that's still in touch."""
-    group = max(scene.tables["quorum"]["etcd"]["reaches"].values(), key=len, default=())
+    """Return the voters outside the largest group that's still in touch. In a tie, a cut-off node is the absent one."""
+    machines, groups = scene.tables["machine"], scene.tables["quorum"]["etcd"]["reaches"].values()
+    group = max(groups, key=lambda e: (len(e), not any(machines[n]["cut"] for n in e)), default=())
     return [n for n, row in scene.tables["member"].items() if row["votes"] and n not in group]
 
 

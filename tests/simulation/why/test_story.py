@@ -275,3 +275,9 @@ def test_a_story_survives_an_update_that_numbers_the_ledger_differently():
     steps = tell_story(lambda since: latest if since == now else shifted, "outage", now)
 
     assert headlines(steps) == headlines(lab.story("outage")) != ""
+
+
+def test_a_lost_quorum_names_the_node_that_was_cut_off():
+    text = text_of("cut cp-1; wait 10; power-off cp-2; wait 45", about="control-plane")
+
+    assert "missing cp-1" in text and "missing cp-3" not in text
