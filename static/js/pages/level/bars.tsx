@@ -1,8 +1,8 @@
 // What a survival level has below its picture: the budget, its buttons, and the result of each trial.
 
 import type { ComponentChildren, VNode } from "preact";
-import { Button } from "../../ui/button.tsx";
 import { t } from "../../words.js";
+import { PanelButton } from "../../workspace/lab/bottom-bar.tsx";
 import type { LabSession } from "../../workspace/lab/session.ts";
 import styles from "./level.module.css";
 import type { Budget, TrialResult } from "./types.ts";
@@ -39,20 +39,12 @@ export function LevelBar({
   meter: ComponentChildren;
   children: ComponentChildren;
 }): VNode {
-  const opener = (id: string, label: string) => {
-    const isOpen = session.panel === id;
-    return (
-      <Button data-opens={id} aria-expanded={isOpen} onClick={() => session.tools.choose(isOpen ? "" : id, true)}>
-        {label}
-      </Button>
-    );
-  };
   return (
     <section id="controls" class={styles.bar} aria-label={t("Challenge")}>
       {meter}
       {children}
-      {opener("editor", t("Editor"))}
-      {opener("terminal", t("Terminal"))}
+      <PanelButton session={session} id="editor" label={t("Editor")} />
+      <PanelButton session={session} id="terminal" label={t("Terminal")} />
     </section>
   );
 }

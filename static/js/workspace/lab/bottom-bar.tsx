@@ -32,16 +32,7 @@ export function BottomBar({ session, hasWhatIf, layer }: Props & { layer?: Timel
   const {
     lab: { store },
     actions,
-    tools,
   } = session;
-  const opener = (id: string, label: string) => {
-    const isOpen = session.panel === id;
-    return (
-      <Button data-opens={id} aria-expanded={isOpen} onClick={() => tools.choose(isOpen ? "" : id, true)}>
-        {label}
-      </Button>
-    );
-  };
   return (
     <section id="controls" class={styles.bar} aria-label={t("Lab time")}>
       {/* A trace and the chaos test have their own time. */}
@@ -66,11 +57,21 @@ export function BottomBar({ session, hasWhatIf, layer }: Props & { layer?: Timel
       )}
       {session.hasSidePanel && (
         <>
-          {opener("story", t("Story"))}
-          {opener("terminal", t("Terminal"))}
+          <PanelButton session={session} id="story" label={t("Story")} />
+          <PanelButton session={session} id="terminal" label={t("Terminal")} />
         </>
       )}
     </section>
+  );
+}
+
+/** Opens or closes one of the side panel's tabs. */
+export function PanelButton({ session, id, label }: { session: LabSession; id: string; label: string }): VNode {
+  const isOpen = session.panel === id;
+  return (
+    <Button data-opens={id} aria-expanded={isOpen} onClick={() => session.tools.choose(isOpen ? "" : id, true)}>
+      {label}
+    </Button>
   );
 }
 
