@@ -87,7 +87,7 @@ SENTENCES = {
     "why-no-quorum-without": "Without {nodes}, the control plane had no quorum: it takes {needed} of {total} nodes.",
     "why-cannot-react": "So Kubernetes couldn’t mark a node NotReady, or replace a pod.",
     "why-refused": "A command failed, because the API server couldn’t use etcd.",
-    "why-office-vacant": "The active {office} was on {node}, so it was out too.",
+    "why-office-vacant": "The active {office} was on {node}, and became unavailable too.",
     "why-no-takeover": "A standby can’t take over, because it has to save a lease in etcd first.",
     "why-office-lost": "The {office} couldn’t renew its lease, so it stopped working.",
     "why-office-taken": "A lease ran out, so the standby {office} on {node} took over.",
