@@ -6,6 +6,7 @@ from contextlib import suppress
 from msgspec.structs import replace
 
 from clusterlab.content.tasks.app_states import Trouble
+from simulation.kernel.units import ceil_div
 from simulation.kube.objects.service import Ingress
 from simulation.lab.browser import InvalidRequest, parse_address, trace_from_workstation
 from simulation.terminal.world import TerminalWorld
@@ -40,7 +41,7 @@ def measure_failures(world: TerminalWorld, name: str) -> int:
     """Return the percentage of a route's requests that fail, rounded up."""
     route = world.traffic.state.routes.get(name)
     if route and (total := route.rates.total()):
-        return -(-100 * sum(route.rates.failed.values()) // total)
+        return ceil_div(100 * sum(route.rates.failed.values()), total)
     with suppress(InvalidRequest):
         request = replace(parse_address(f"http://{name}"), seed=0)
         if 0 < trace_from_workstation(world, request).code < 400:

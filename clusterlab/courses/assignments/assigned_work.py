@@ -26,6 +26,7 @@ from clusterlab.practice import models as practice
 from clusterlab.practice.actions import Refusal, require_capacity, require_no_exam
 from clusterlab.practice.models import Attempt
 from clusterlab.practice.scores import never_started
+from simulation.kernel.units import ceil_div
 
 
 def due_date(student: Student, assignment: Assignment) -> datetime | None:
@@ -36,7 +37,7 @@ def due_date(student: Student, assignment: Assignment) -> datetime | None:
 
 def exam_seconds(student: Student, assignment: Assignment) -> int:
     """Return a student's time limit. Extra time is rounded up to a whole minute."""
-    return 60 * -(-assignment.minutes * (100 + student.extra_time_percent) // 100)
+    return 60 * ceil_div(assignment.minutes * (100 + student.extra_time_percent), 100)
 
 
 def item_points(

@@ -1,5 +1,6 @@
 """Sizes the test's cluster, so that no app fails only because the lab is smaller than its real cluster."""
 
+import math
 from contextlib import suppress
 
 from simulation.chaos import limits
@@ -18,6 +19,7 @@ from simulation.chaos.report import reason
 from simulation.formats.quantities import milli_value
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
+from simulation.kernel.units import ceil_div
 from simulation.kube.api.admission.lab_quota import ALL_NAMESPACES
 
 ZONES, DEFAULT_WORKERS, DEFAULT_PODS_PER_NODE = "abc", 6, 110
@@ -38,7 +40,7 @@ def size_cluster(objects: list[Json], notes: list[Reason]) -> Json:
         else min(3 * (dedicated_nodes // 3 + 1), limits.CHAOS_WORKERS_MAX)
     )
     pods = min(2 * sum(count for _, count in workloads) + 200, limits.CHAOS_PODS_MAX)
-    workers = max(workers, 3 * -(-pods // (2 * limits.CHAOS_PODS_PER_WORKER_MAX)))
+    workers = max(workers, 3 * ceil_div(pods, 2 * limits.CHAOS_PODS_PER_WORKER_MAX))
     surviving_workers = workers * 2 // 3
     size = {
         name: max(_worker_capacity(workloads, name, surviving_workers), default_size)
@@ -63,9 +65,7 @@ def _worker_capacity(workloads: list[tuple[Json, int]], resource: str, workers: 
     others = [(request, count) for request, count, kind in requests if kind != "DaemonSet"]
     average_load = sum(request * count for request, count in others) * 1.25 / workers
     largest_request = max((request for request, _ in others), default=0)
-    return int(
-        -(-(SYSTEM_RESERVED[resource] + daemon_requests + average_load + largest_request) // 1)
-    )
+    return math.ceil(SYSTEM_RESERVED[resource] + daemon_requests + average_load + largest_request)
 
 
 def _request(obj: Json, resource: str) -> float:

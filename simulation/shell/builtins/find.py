@@ -8,6 +8,7 @@ from operator import eq, gt, lt
 from simulation.kernel.budget import charge_each
 from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.records import Record
+from simulation.kernel.units import ceil_div
 from simulation.shell.coreutils.dd import size_of
 from simulation.shell.coreutils.ls import BLOCK
 from simulation.shell.errors import CommandError, not_simulated_error
@@ -110,7 +111,7 @@ class ExpressionParser:
 
         def has_size(entry: Entry) -> bool:
             size = int(shell.query_host(partial(measure, entry)) or 0)
-            return bool(compare(-(-size // SIZE_UNITS[match[3]]), int(match[2])))
+            return bool(compare(ceil_div(size, SIZE_UNITS[match[3]]), int(match[2])))
 
         return has_size
 

@@ -7,6 +7,7 @@ needed.
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
+from simulation.kernel.units import ceil_div
 from simulation.shell.coreutils.dd import size_of
 from simulation.shell.coreutils.exec_context import ExecContext, ExecResult, MountPoint
 
@@ -165,7 +166,7 @@ def _format_directory(ctx: ExecContext, abspath: str, flags: str) -> str:
     if "a" in flags:
         parent = abspath.rpartition("/")[0]
         entries = [_entry(ctx, abspath, "."), _entry(ctx, parent, ".."), *entries]
-    used_kib = sum(-(-entry.size // BLOCK) * 4 for entry in entries if entry.mode[0] != "l")
+    used_kib = sum(ceil_div(entry.size, BLOCK) * 4 for entry in entries if entry.mode[0] != "l")
     total = ""
     if "l" in flags:
         total = f"total {format_size(used_kib * 1024) if 'h' in flags else used_kib}\n"
@@ -201,7 +202,7 @@ def _format_entries(ctx: ExecContext, entries: list[Entry], flags: str) -> str:
 def format_size(size: int) -> str:
     """Format a size as the -h option of ls, df and du does, rounded up: 512, 4.0K, 38G."""
     for power, unit in enumerate("KMGT", 1):
-        tenths, rounded = -(-size * 10 // 1024**power), -(-size // 1024**power)
+        tenths, rounded = ceil_div(size * 10, 1024**power), ceil_div(size, 1024**power)
         if size >= 1024 and rounded < 1024:
             return f"{tenths / 10:.1f}{unit}" if tenths < 100 else f"{rounded}{unit}"
     return str(size)

@@ -3,7 +3,7 @@
 from collections import Counter
 
 from simulation.kernel.budget import charge, charge_each
-from simulation.kernel.units import MIB, Bytes
+from simulation.kernel.units import MIB, Bytes, ceil_div
 from simulation.kube.kubelet.volumes.ephemeral_storage import free_disk, node_disk_usage
 from simulation.shell.coreutils import fileops
 from simulation.shell.coreutils.dd import KIB, Zeros, parse_size, size_of
@@ -39,7 +39,7 @@ def df(node: ServiceHost, words: list[str]) -> Output:
             "Use%",
             "Mounted on",
         ],
-        ["/dev/vda1", *amounts, f"{-(-(size - free) * 100 // size)}%", "/"],
+        ["/dev/vda1", *amounts, f"{ceil_div((size - free) * 100, size)}%", "/"],
     ]
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     text = ""
@@ -81,7 +81,9 @@ def _sizes(node: ServiceHost) -> Counter[str]:
     """Return the space taken by each file and directory. The root is the empty path."""
     files, sizes = node.place.files, Counter[str]()
     file_sizes = {
-        path.rstrip("/"): BLOCK if path.endswith("/") else -(-size_of(files[path]) // BLOCK) * BLOCK
+        path.rstrip("/"): BLOCK
+        if path.endswith("/")
+        else ceil_div(size_of(files[path]), BLOCK) * BLOCK
         for path in all_paths(node.place)
     }
     extra_sizes = node_files.unlisted_sizes(node.world, node.machine.name)
@@ -96,7 +98,7 @@ def _sizes(node: ServiceHost) -> Counter[str]:
 def _du_amount(size: Bytes, args: ParsedArgs) -> str:
     if args.has_option("human"):
         return format_size(size)
-    return str(-(-size // (MIB if args.has_option("mebibytes") else KIB)))
+    return str(ceil_div(size, MIB if args.has_option("mebibytes") else KIB))
 
 
 def truncate(node: ServiceHost, words: list[str]) -> Output:

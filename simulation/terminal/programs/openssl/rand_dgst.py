@@ -4,6 +4,7 @@ import base64
 from hashlib import md5, sha256
 
 from simulation.kernel.messages import phrase
+from simulation.kernel.units import ceil_div
 from simulation.kube.world import World
 from simulation.shell.errors import not_simulated_error
 from simulation.shell.output import Output
@@ -13,7 +14,9 @@ from simulation.terminal.programs.openssl.arguments import OpensslArgs, read_inp
 
 def random_bytes(world: World, size: int, *what: str | int) -> bytes:
     """Return pseudorandom bytes derived from the lab's seed."""
-    rolls = (world.dice.roll("openssl", world.now, part, *what) for part in range(-(-size // 8)))
+    rolls = (
+        world.dice.roll("openssl", world.now, part, *what) for part in range(ceil_div(size, 8))
+    )
     return b"".join(each.to_bytes(8, "big") for each in rolls)[:size]
 
 
