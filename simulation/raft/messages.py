@@ -14,7 +14,7 @@ from simulation.kernel.records import Record
 MemberId = str
 
 NO_MEMBER: MemberId = ""
-"""Stands in for a member ID when there is no vote, leader or transferee."""
+"""The member ID to use when there is no vote, leader or transferee."""
 
 
 class MessageType(StrEnum):

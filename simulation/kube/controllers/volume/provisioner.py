@@ -2,7 +2,7 @@
 
 They create a volume for a claim and delete it once it's released. rancher.io/local-path creates a directory
 on the pod's node. nfs.csi.k8s.io creates one on a file server outside the cluster that every node can
-reach. Both use the real provisioner's error messages. disk.csi.example.com stands in for a cloud's driver, and
+reach. Both use the real provisioner's error messages. disk.csi.example.com imitates a cloud's driver, and
 creates a block disk in one zone. None of them runs as a pod here.
 """
 

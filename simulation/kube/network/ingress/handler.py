@@ -84,7 +84,7 @@ class NginxDecision(Record):
     path: str = ""
     """The path to send upstream."""
     headers: dict[str, str] = {}
-    """Headers to add to the response, whoever generates it."""
+    """Headers to add to the response, whether it comes from the proxy or the backend."""
 
 
 AuthResponse = tuple[int, str]

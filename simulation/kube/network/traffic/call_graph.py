@@ -39,7 +39,7 @@ FULL_SHARE = 1_000_000
 APP_ERROR, APP_HANGS, OVERLOADED = "app-error", "app-hangs", "overloaded"
 DNS_TIMEOUT = "dns-timeout"
 UNMODELED_RESPONSE = AppResponse(200, None)
-"""Stands in for the response of an app that the lab doesn't model."""
+"""The assumed response of an app that the lab doesn't model."""
 
 Key = tuple[object, ...]
 
