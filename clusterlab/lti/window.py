@@ -100,7 +100,7 @@ def confirm(request: HttpRequest) -> HttpResponse:
             "ticket": ticket,
             "person": person,
             "title": visit["title"],
-            "ends_session": student and request.user.is_authenticated,
+            "ends_session": request.user.is_authenticated,
             **(progress_context(request, student) if student else {}),
         }
         return render(request, "lti/continue.html", context)

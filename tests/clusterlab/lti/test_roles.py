@@ -124,6 +124,21 @@ def test_a_signed_in_student_is_still_asked_if_the_browser_has_a_staff_session(l
     assert "signs this browser out" in click_open(browser, lms.launch("Student 01", LEARNER)).text
 
 
+def test_an_instructor_is_warned_before_a_launch_signs_out_another_account(lms):
+    browser = Client()
+    assert (
+        "signs this browser out"
+        not in click_open(browser, lms.launch("Instructor 01", INSTRUCTOR)).text
+    )
+
+    browser.force_login(User.objects.create_superuser("administrator"))
+
+    assert (
+        "signs this browser out"
+        in click_open(browser, lms.launch("Instructor 01", INSTRUCTOR)).text
+    )
+
+
 def test_a_launch_needs_its_cookie_wherever_cookies_work(lms):
     window, frame = Client(headers={"Sec-Fetch-Dest": "document"}), Client()
     frame.cookies["__Host-lti-another"] = "launch"
