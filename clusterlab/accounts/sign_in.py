@@ -13,7 +13,7 @@ from django.forms import Form, PasswordInput
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse, reverse_lazy
-from django.utils.translation import gettext, gettext_noop
+from django.utils.translation import gettext, gettext_lazy, gettext_noop
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 from django.views.generic import FormView
@@ -101,6 +101,7 @@ class FirstAccountForm(forms.UserCreationForm):
         """With an address, for a forgotten password."""
 
         fields = ("username", "email")
+        labels = {"email": gettext_lazy("Email address (optional)")}
 
     def begin_at_mistake(self) -> None:
         """Put the cursor where something is to be typed again: a password always is."""

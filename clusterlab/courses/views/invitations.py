@@ -70,7 +70,6 @@ def _sign_up(request: HttpRequest, invitation: Invitation) -> HttpResponse:
     form = FirstAccountForm(request.POST if is_post else None)
     for field in form.fields.values():
         field.help_text = ""
-    form.fields["email"].label = gettext("Email address (optional)")
     if form.is_valid():
         # Hashing the password is slow, so do it before taking the lock.
         user = form.save(commit=False)
