@@ -21,7 +21,7 @@ A lab supports each API kind at one of two levels:
 Custom resources are stored only, unless you [run your own controller](real-clients.md). Any other kind is rejected, as it would be on a
 cluster without its CustomResourceDefinition.
 
-`python -m tools.kinds` generates this page.
+`.venv/bin/python -m tools.kinds` generates this page.
 
 | API version | Simulated | Stored only |
 | --- | --- | --- |

@@ -24,7 +24,7 @@ ClusterLab limits everything that could otherwise grow without end. This page li
 likely to meet when you learn, teach or run a server. To change how long data is kept, how many free labs an address can open, or
 the largest cluster on offer, see [Settings](settings.md#settings).
 
-`python -m tools.limits` generates this page from the code. Add `--all` to print every limit with its reason."""
+`.venv/bin/python -m tools.limits` generates this page from the code. Add `--all` to print every limit with its reason."""
 REFERENCE = """## All limits
 
 Each section lists the `limits.py` in one directory. Names that end in `_MS`, `_S`

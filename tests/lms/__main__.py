@@ -1,5 +1,6 @@
 """`python -m tests.lms` runs the test LMS and an empty ClusterLab on loopback, until you press Ctrl-C."""
 
+import argparse
 import contextlib
 import shlex
 import signal
@@ -11,6 +12,7 @@ from tools.machine import find_lms_python, install_lms
 
 
 def main() -> None:
+    argparse.ArgumentParser(prog="python -m tests.lms", description=__doc__).parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     if find_lms_python() is None:
         install_lms()

@@ -2,6 +2,7 @@
 
 import re
 from pathlib import Path
+from textwrap import dedent
 
 from tests.support.manual import PAGES, ROOT
 
@@ -64,6 +65,21 @@ def test_the_manual_shows_the_examples_that_the_tests_run() -> None:
     examples = {each.read_text("utf-8") for each in (ROOT / "examples").rglob("*.py")}
 
     assert set(re.findall(r"(?ms)^```python\n(.*?)^```", page)) == examples
+
+
+def test_the_controller_recipe_quotes_the_real_code() -> None:
+    recipe = (ROOT / "docs" / "recipes.md").read_text("utf-8").split("## Add a controller\n")[1]
+    controller, test = map(dedent, re.findall(r"(?ms)```python\n(.*?)^ *```", recipe)[:2])
+    folder = "simulation/kube/controllers"
+
+    assert controller in (ROOT / folder / "root_ca_publisher.py").read_text("utf-8")
+    assert test in (ROOT / "tests" / folder / "test_root_ca_publisher.py").read_text("utf-8")
+
+
+def test_the_projects_commands_name_the_python_that_has_its_packages() -> None:
+    bare = re.compile(r"(?m)(?:`|^ *)python3? -m (?:tools|tests|simulation|clusterlab)\b")
+
+    assert [page.name for page in PAGES if bare.search(page.read_text("utf-8"))] == []
 
 
 def test_the_tour_of_the_source_names_functions_that_exist() -> None:
