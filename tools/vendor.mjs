@@ -113,6 +113,15 @@ function shareOneChunk({ inputs, outputs }) {
   return { name: "share-one-chunk", setup: ({ onLoad }) => onLoad({ filter: /\.(js|tsx?)$/ }, load) };
 }
 
+/** Pages that only share styles get a chunk with no code. Not importing it saves them a request. */
+async function dropEmptyChunks(outputs) {
+  for (const [file, output] of Object.entries(outputs)) {
+    const empty = output.imports.filter(({ path, kind }) => kind === "import-statement" && outputs[path]?.bytes === 0);
+    for (const { path } of empty) await writeFile(file, (await readFile(file, "utf8")).replace(`import"./${basename(path)}";`, ""));
+    output.imports = output.imports.filter((each) => !empty.includes(each));
+  }
+}
+
 /** Bundle some pages together, so that a shared module runs once. Return each page's file, followed by its imports and styles, and the modules that it can load. */
 async function bundlePages(entries, { mergesChunks = false } = {}) {
   const nameOf = (entry) => entry.replace(/^static\/js\/|\.\w+$/g, "");
@@ -126,6 +135,7 @@ async function bundlePages(entries, { mergesChunks = false } = {}) {
   };
   const plugins = mergesChunks ? [shareOneChunk((await build({ ...options, write: false })).metafile)] : [];
   const { metafile: { outputs } } = await build({ ...options, plugins });
+  await dropEmptyChunks(outputs);
   return Object.fromEntries(Object.entries(outputs).filter(([, { entryPoint }]) => entries.includes(entryPoint)).map(([file, { entryPoint, cssBundle }]) => {
     const files = withImports(outputs, file);
     if (cssBundle) files.add(cssBundle);
