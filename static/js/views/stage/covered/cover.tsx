@@ -167,7 +167,7 @@ function PartButton({ name, part, run }: { name: PartKey; part: Part; run: Cover
       {isCovered && <Symbol />}
       <b>
         {part.name}
-        {state === "partial" && ` · ${t("Refresh")}`}
+        {state === "partial" && [" · ", <span>{t("Refresh")}</span>]}
         {state === "open" && <Stroke name="again" stroke={AGAIN} />}
       </b>{" "}
       {isCovered && (
