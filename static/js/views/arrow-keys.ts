@@ -1,4 +1,4 @@
-// The arrow keys move the focus to the nearest object in their direction.
+// Moves the focus in a picture. The arrow keys go to the nearest object in their direction.
 
 const DIRECTIONS: Record<string, [number, number] | undefined> = {
   ArrowLeft: [-1, 0],
@@ -14,6 +14,24 @@ const STOPS = ".pick, [data-stage] button:enabled";
 function centerOf(element: Element): [number, number] {
   const { left, top, width, height } = element.getBoundingClientRect();
   return [left + width / 2, top + height / 2];
+}
+
+/** Return a function that focuses an element again. If it's an object that has left its picture, the nearest one stands in, of the same kind if possible. */
+export function rememberPlace(element: HTMLElement): (options?: FocusOptions) => void {
+  const picture = element.closest(".cluster-viewport");
+  if (!picture) return (options) => element.focus(options);
+  const [[fromX, fromY], { kind, key }] = [centerOf(element), element.dataset];
+  function distanceTo(other: Element): number {
+    const [x, y] = centerOf(other);
+    return Math.hypot(x - fromX, y - fromY);
+  }
+  return (options) => {
+    if (element.offsetWidth) return element.focus(options);
+    const all = [...picture.querySelectorAll<HTMLElement>(".pick")].filter((each) => each.offsetWidth);
+    all.sort((a, b) => distanceTo(a) - distanceTo(b));
+    const alike = all.filter(({ dataset }) => dataset.kind === kind);
+    (alike.find(({ dataset }) => dataset.key === key) ?? alike[0] ?? all[0])?.focus(options);
+  };
 }
 
 export function moveFocus(picture: HTMLElement, event: KeyboardEvent): void {

@@ -4,6 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Lab } from "../../core/lab.ts";
 import { DETAIL_MS, learnDetail } from "../../core/detail.js";
+import { rememberPlace } from "../../views/arrow-keys.ts";
 
 export function Inspector({ lab, children }: { lab: Lab; children: ComponentChildren }): VNode {
   const { store } = lab;
@@ -40,17 +41,17 @@ export function Inspector({ lab, children }: { lab: Lab; children: ComponentChil
 
 /** Moves the focus into the inspector when something is selected by key, and back when the inspector closes. */
 export class SelectionFocus {
-  #origin: HTMLElement | null = null;
+  #returnToOrigin: (() => void) | null = null;
 
   /** `change` has to select the object and draw the page. */
   around(isSelected: boolean, byKey: boolean, change: () => void): void {
     const focused = document.activeElement as HTMLElement;
     const isInside = Boolean(focused.closest("#inspector"));
-    if (isSelected && !isInside) this.#origin = byKey ? focused : null;
+    if (isSelected && !isInside) this.#returnToOrigin = byKey ? rememberPlace(focused) : null;
     change();
     // A link in the inspector disappears with its panel.
     if (isSelected && (byKey || (isInside && !focused.isConnected)))
       document.querySelector<HTMLElement>("#inspector [data-close]")?.focus({ preventScroll: true });
-    else if (!isSelected && (isInside || byKey)) this.#origin?.focus();
+    else if (!isSelected && (isInside || byKey)) this.#returnToOrigin?.();
   }
 }
