@@ -10,14 +10,25 @@ const ACTIONS =
 /** The focus is here until the learner moves it. */
 const RESTING = "body, #step-start, .sentence";
 
-/** Tab goes from the start of a step straight to the next action. Shift-Tab reaches the glossary terms. */
-const tabToAction: Handler = (event, target, { isDoing }) => {
-  if (event.key !== "Tab" || event.shiftKey || !target.matches("#step-start, .sentence")) return;
+/** Changes whenever the lesson asks for something else. */
+const requestOf = ({ moment }: Player) => `${moment} ${document.querySelector("#column .main")?.textContent}`;
+/** What the lesson was asking for when the focus last moved. */
+let arrival: { target: EventTarget | null; request: string } | undefined;
+
+/**
+ * Tab goes from the start of a step straight to the next action. Shift-Tab reaches the glossary terms.
+ * It does so from a tool too, but only if the lesson has moved on meanwhile, or it could never get past that tool.
+ */
+const tabToAction: Handler = (event, target, player) => {
+  if (event.key !== "Tab" || event.shiftKey || event.defaultPrevented) return;
+  const isLeftBehind = target.closest("#terminal, #editor") && arrival?.request !== requestOf(player);
+  if (!isLeftBehind && !target.matches("#step-start, .sentence")) return;
+  const { isDoing } = player;
   const next = [...document.querySelectorAll<HTMLElement>(isDoing ? `${ACTIONS}, #terminal textarea` : ACTIONS)].find(
     (each) => !each.matches(".off") && (each.offsetParent || each.matches("input")),
   );
   const action = next?.matches("button, a, input, textarea") ? next : next?.querySelector("button");
-  if (!action) return;
+  if (!action || action === target) return;
   event.preventDefault();
   action.focus();
 };
@@ -56,6 +67,10 @@ const chooseByKey: Handler = (event, target, player) => {
 };
 
 export function startKeys(player: Player): void {
+  document.addEventListener("focusin", ({ target }) => {
+    // Coming back from another window doesn't count.
+    if (target !== arrival?.target) arrival = { target, request: requestOf(player) };
+  });
   document.addEventListener("keydown", (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || !(event.target instanceof Element)) return;
     for (const handle of [tabToAction, typeInTerminal, typeInGap, chooseByKey])

@@ -5,6 +5,9 @@ import { t } from "../../../words.js";
 import { mainButton } from "../../../workspace/text/prose.tsx";
 import type { Player } from "../player.ts";
 
+/** A screen reader user can't see that the tool is closed. */
+const openButton = (label: string, open: () => void) => mainButton(label, open, { "data-announce": true });
+
 export function toolButton({ dock, dock: { build, editor, files, wanted }, isPhone, run }: Player): ComponentChildren {
   if (dock.shown === "builder")
     return mainButton(build.label, build.isReady ? () => build.send() : undefined, { "data-build": true });
@@ -12,11 +15,11 @@ export function toolButton({ dock, dock: { build, editor, files, wanted }, isPho
     // Saving a file changes nothing until a command uses it.
     const isSaved = editor.isFile && files.status === "saved" && files.text !== dock.file.opened?.original;
     const needsCommand = run.phase.solutions?.some((line) => /^(kubectl|docker) /.test(line));
-    if (isSaved && needsCommand) return mainButton(t("Open the terminal"), () => dock.choose("terminal", true));
+    if (isSaved && needsCommand) return openButton(t("Open the terminal"), () => dock.choose("terminal", true));
     return mainButton(editor.isFile ? t("Save") : t("Apply"), () => editor.send(), { "data-apply": true });
   }
   if (!dock.shown && wanted.id)
-    return mainButton(wanted.file ? t("Edit the file") : t("Write the command"), () => dock.reopen());
+    return openButton(wanted.file ? t("Edit the file") : t("Write the command"), () => dock.reopen());
   if (dock.shown === "terminal" && build.isPreferred) return mainButton(t("Tap to build"), () => dock.show("builder"));
   // A phone's terminal has its own button beside the field.
   return (
