@@ -19,8 +19,14 @@ class Note extends WidgetType {
   }
 
   toDOM(view: EditorView): HTMLElement {
-    const { message, cause, output, fix, from, to } = this.mistake;
     const dom = Object.assign(document.createElement("div"), { className: styles.place });
+    this.updateDOM(dom, view);
+    return dom;
+  }
+
+  /** Typing above a note moves it. In a new element, it would be announced again. */
+  override updateDOM(dom: HTMLElement, view: EditorView): boolean {
+    const { message, cause, output, fix, from, to } = this.mistake;
     const measure = () => view.requestMeasure();
 
     function applyFix(): void {
@@ -29,7 +35,7 @@ class Note extends WidgetType {
     }
 
     render(
-      <div class={styles.note} data-announce data-line-note>
+      <div key={message} class={styles.note} data-announce data-line-note>
         <p>
           {withCode(message)}{" "}
           {fix && (
@@ -53,7 +59,7 @@ class Note extends WidgetType {
       </div>,
       dom,
     );
-    return dom;
+    return true;
   }
 }
 

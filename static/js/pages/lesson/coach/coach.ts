@@ -29,6 +29,8 @@ export class Coach {
   #known: Record<string, Row> | null = null;
   /** The open file as it was opened, as it was last applied, and as it is now. */
   @tracked accessor #file = { opened: "", applied: "", text: "", dueAt: 0, isNewer: false };
+  /** What the editor had last sent at the time of the latest attempt. */
+  #submission: object | null = null;
   #pending = { key: "", delayMs: 0, dueAt: 0 };
   /** Counts the screens, so that a late result is dropped. */
   #turn = 0;
@@ -87,6 +89,7 @@ export class Coach {
       : null;
     if (turn !== this.#turn) return;
     this.attempts = [...this.attempts, { ...result, file, isOffered, lookup: answer?.stdout }].slice(-ATTEMPTS_MAX);
+    this.#submission = dock.editor.sender.shown;
     this.isOlderThanTest = false;
     if (this.nextHint(player.hint) !== player.hint) player.hint = 0;
   }
@@ -126,11 +129,14 @@ export class Coach {
     return isDue(this.#pending.dueAt) ? found : undefined;
   }
 
-  /** Whether a failed command is running again, which outdates the message about it. */
+  /** Whether a failed command is running again, or a rejected file has been changed and sent. Either outdates the message about it. */
   get #isRetrying(): boolean {
     const { dock, controls } = this.player;
     const [last, line] = [this.attempts.at(-1), dock.terminal?.running?.line ?? (controls.isRunning && controls.line)];
-    return Boolean(last?.hasFailed && line && parse(line).verb === parse(last.line).verb);
+    if (!last?.hasFailed) return false;
+    const { shown } = dock.editor.sender;
+    if (last.file && shown && shown !== this.#submission && shown.text !== last.file.text) return true;
+    return Boolean(line && parse(line).verb === parse(last.line).verb);
   }
 
   async #load(): Promise<typeof Rules> {
