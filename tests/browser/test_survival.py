@@ -148,7 +148,7 @@ def test_homework_has_a_checklist_and_the_chaos_test(visit: Visit) -> None:
     expect(page.get_by_role("button", name="Show a hint")).to_be_in_viewport()
     assert visitor.axe_violations() == []
 
-    task.get_by_role("button", name="Watch").first.click()
+    task.get_by_role("button", name=re.compile("^Watch: .")).first.click()
     expect(chaos.get_by_role("heading", name="loses power · pay")).to_be_visible()
 
     # On a phone, the test takes the task's place, and the Task tab brings it back.

@@ -32,6 +32,7 @@ export const isTyping = () => Boolean(document.activeElement?.contentDocument?.a
 /**
  * Props: `html` is the page, or null to hide the frame. `visit` changes with each navigation, which clears the forms.
  * `onOpen(url, data, isPost)` is called for a link or a form, with the URL as the page wrote it.
+ * Without it, the page is only a picture, so Tab skips it.
  */
 export class PageFrame extends Component {
   page = null;
@@ -64,11 +65,11 @@ export class PageFrame extends Component {
 
   activate(control) {
     const { form } = control;
-    if (!form) return this.props.onOpen(control.dataset.url);
+    if (!form) return this.props.onOpen?.(control.dataset.url);
     if (control.disabled || !form.reportValidity()) return undefined;
     const fields = [...new FormData(form), ...(control.name && control.matches(SUBMITTERS) ? [[control.name, control.value]] : [])];
     const data = new URLSearchParams(fields.map(([name, value]) => [name.slice(FIELD_PREFIX.length), value]));
-    return this.props.onOpen(form.dataset.url, String(data), form.dataset.method === "post");
+    return this.props.onOpen?.(form.dataset.url, String(data), form.dataset.method === "post");
   }
 
   componentDidUpdate() {
@@ -111,10 +112,10 @@ export class PageFrame extends Component {
     }
   }
 
-  render({ html }) {
+  render({ html, onOpen }) {
     const controls = this.needsControls && html !== null ? [...this.page.body.querySelectorAll(CONTROLS)] : [];
     return [
-      h("iframe", { key: "frame", hidden: html === null, title: t("The app’s page"), sandbox: "allow-same-origin", srcdoc: EMPTY_PAGE, onload: this.onLoad }),
+      h("iframe", { key: "frame", hidden: html === null, tabindex: onOpen ? undefined : -1, title: t("The app’s page"), sandbox: "allow-same-origin", srcdoc: EMPTY_PAGE, onload: this.onLoad }),
       controls.length > 0 && h("div", { class: "browser-controls", role: "group", "aria-label": t("Links and buttons on the page") },
         controls.map((each) =>
           h("button", { type: "button", class: each.form && "submit", onclick: () => this.activate(each) }, each.textContent.trim() || each.value || each.dataset.url))),

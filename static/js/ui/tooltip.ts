@@ -50,10 +50,10 @@ class Tooltip {
     this.box.replaceChildren(element("b", title), element("span", text), command ? element("code", command) : "");
     this.box.hidden = false;
     this.#place(term.getBoundingClientRect());
-    if (term.matches(":focus")) this.#speak(term, text);
+    if (term.matches(":focus")) this.#speak(term, term.matches(CONTROLS) ? text : `${title}: ${text}`);
   }
 
-  /** A word only takes the focus to be explained. A control takes it all the time, so it's explained once. */
+  /** A word only takes the focus to be explained, and has no name of its own. A control takes it all the time, so it's explained once. */
   #speak(term: HTMLElement, text: string): void {
     if (term.matches(CONTROLS) && this.#heard.has(text)) return;
     announce(() => (term.matches(":focus") && this.#heard.add(text) ? text : ""), this, true);

@@ -43,7 +43,7 @@ export function ShopPicture({ shop: { page, finished }, added }: { shop: Shop; a
             ))}
           </div>
           <div class={styles.window}>
-            <PageFrame html={WINDOW_STYLE + (page || `<h1>${t("Your shop")}</h1>`)} visit={0} onOpen={() => {}} />
+            <PageFrame html={WINDOW_STYLE + (page || `<h1>${t("Your shop")}</h1>`)} visit={0} />
           </div>
           <div class={styles.customers} aria-hidden="true">
             {Array.from({ length: customers }, () => (

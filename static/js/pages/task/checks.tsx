@@ -7,6 +7,7 @@ import { phone } from "../../core/screen.ts";
 import { t } from "../../words.js";
 import { ANY_SURVIVED } from "../../workspace/chaos/driver.ts";
 import { pressed } from "../../workspace/text/prose.tsx";
+import { plainText } from "../../workspace/text/sentences.ts";
 import type { Attempt, AttemptProps } from "./attempt.ts";
 import styles from "./checks.module.css";
 import { Note, TaskButton, pointsLabel } from "./parts.tsx";
@@ -173,16 +174,17 @@ function Mark({ attempt, check: { passed } }: CheckProps): VNode {
   );
 }
 
-function FailureLinks({ attempt, check: { failure, lesson } }: CheckProps): VNode | null {
+function FailureLinks({ attempt, check: { failure, lesson, expected } }: CheckProps): VNode | null {
   if (!lesson) return null;
+  const nameOf = (label: string) => `${label}: ${plainText(expected)}`;
   return (
     <span class={styles.links}>
       {failure && (
-        <button type="button" onClick={() => attempt.chaosTest?.show(failure)}>
+        <button type="button" aria-label={nameOf(t("Watch"))} onClick={() => attempt.chaosTest?.show(failure)}>
           {t("Watch")}
         </button>
       )}
-      <a href={`/lesson/${lesson}`} target="_blank" rel="noopener">
+      <a href={`/lesson/${lesson}`} target="_blank" rel="noopener" aria-label={nameOf(t("Lesson"))}>
         {t("Lesson")}
       </a>
     </span>

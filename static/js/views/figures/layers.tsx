@@ -89,7 +89,7 @@ export default function LayersFigure({ words }: FigureProps): VNode {
       {has("page") && source && (
         <Stack names={["page"]} class={styles.preview}>
           <Note>{t("Preview of {file}", { file: fileName })}</Note>
-          <PageFrame html={source.text.split('"""')[1] ?? ""} visit={0} onOpen={() => {}} />
+          <PageFrame html={source.text.split('"""')[1] ?? ""} visit={0} />
         </Stack>
       )}
       {has("dockerfile") && <Dockerfile lines={lines} made={made} />}
