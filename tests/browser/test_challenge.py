@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.challenges import prepare_payments
+from tests.support.browser.listener import Listener
 from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
@@ -13,7 +14,7 @@ pytestmark = pytest.mark.slow
 
 def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     visitor = visit(bypass_csp=True, animated=True)
-    page = visitor.page
+    page, listener = visitor.page, Listener(visitor.page)
     page.goto(visitor.site.url)
     link = page.locator(".path li", has_text="A node dies").get_by_role("button")
     link.click()
@@ -26,6 +27,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     with visitor.expect_briefly("[data-check=serving][aria-current]", "payments work again"):
         test.click()
     expect(serving).to_contain_text("The only pay pod died with its worker")
+    listener.hear("Testing a copy of your lab")
     expect(page.locator("#head li").nth(1)).to_have_attribute("data-done", "false")
     expect(page.locator("#replay")).to_contain_text("Test 1 of 4")
     expect(page.locator("#step-controls button")).to_have_count(0)
@@ -35,7 +37,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     prepare_payments(visitor)
     expect(page.get_by_role("button", name="Power off worker-3")).to_be_visible()
     test.click()
-    expect(page.locator("#column")).to_contain_text("Challenge passed")
+    assert re.search("Challenge passed.*Button: Continue", listener.hear("Button: Continue"))
     expect(page.locator("#replay")).to_have_count(0)
     expect(page.locator("#win h2")).to_have_text(re.compile(r"You saved [\d,]+ payments"))
     expect(page.locator("#costs")).to_contain_text("Best known")

@@ -1,13 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { describeChanges, summarize } from "../../static/js/pages/lesson/screens/pod-news.ts";
 import { Queue } from "../../static/js/ui/announcer/queue.ts";
 import { describeRow } from "../../static/js/workspace/terminal/speech.ts";
 
-const [caption, guide] = [{}, {}];
+const [caption, guide, button] = [{}, {}, {}];
 
 function createPage() {
-  const [queue, parts] = [new Queue(), new Map()];
+  const [queue, parts] = [new Queue((part) => part === button), new Map()];
   let now = 0;
   return {
     queue,
@@ -45,6 +46,28 @@ test("news keeps its order, and is dropped once it's out of date", () => {
   queue.add({ text: "New output", topic: "terminal" });
   show(caption, "Latest.");
   assert.deepEqual(listen(10), ["New output. Latest. Next step."]);
+});
+
+test("a button is named after the verdict, even if it appeared first", () => {
+  const { show, listen } = createPage();
+  show(guide, "Testing…");
+  listen(1);
+  show(button, "Button: Continue");
+  listen(1);
+  show(guide, "Challenge passed");
+  assert.deepEqual(listen(10), ["Challenge passed. Button: Continue."]);
+});
+
+test("a wait only reports the versions whose pods have changed", () => {
+  const pod = (image, ready = true, deleting = null) => ({ app: image.split(":")[0], image, ready, deleting });
+  const [start, middle, end] = [
+    [pod("cart:1.4")],
+    [pod("cart:1.4"), pod("cart:1.5", false)],
+    [pod("cart:1.4", true, 5_000), pod("cart:1.5")],
+  ].map((pods) => summarize([...pods, pod("pay:1.0")]));
+  assert.equal(describeChanges(start, start), "");
+  assert.equal(describeChanges(start, middle), "cart 1.5 has 0 of 1 pods ready.");
+  assert.equal(describeChanges(middle, end), "The last cart 1.4 pod was deleted. cart 1.5 has 1 of 1 pods ready.");
 });
 
 test("the result of an action doesn't wait", () => {

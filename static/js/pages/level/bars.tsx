@@ -15,8 +15,9 @@ export function BudgetMeter({ budget: { limit, best, unit }, cost }: { budget: B
   const numbers = { cost: typeof cost === "number" ? amount(cost) : "…", limit: amount(limit) };
   const used = unit === "cpu" ? t("{cost} of {limit} cores", numbers) : t("{cost} of {limit} workers", numbers);
   const share = (value: number) => `${(100 * value) / Math.max(SCALE * limit, cost ?? 0)}%`;
+  const isOver = (cost ?? 0) > limit;
   return (
-    <div id="budget" class={styles.budget} data-over={(cost ?? 0) > limit || undefined}>
+    <div id="budget" class={styles.budget} data-over={isOver || undefined}>
       <b class={styles.wide}>{t("Budget")}</b>
       <span class={styles.track} aria-hidden="true">
         <i style={{ width: share(cost ?? 0) }} />
@@ -24,7 +25,9 @@ export function BudgetMeter({ budget: { limit, best, unit }, cost }: { budget: B
         <i style={{ left: share(limit) }} />
       </span>
       <span class={styles.amount} data-announce={typeof cost === "number" || undefined}>
-        <span data-spoken={t("Budget used: {used}", { used })}>{used}</span>
+        <span data-spoken={isOver ? t("Over budget: {used}", { used }) : t("Budget used: {used}", { used })}>
+          {used}
+        </span>
       </span>
       <small>{t("Best known: {cost}", { cost: amount(best) })}</small>
     </div>

@@ -172,7 +172,7 @@ function Footer({ desk }: { desk: Desk }): VNode {
       <Button {...opens("hints")}>{t("Hint")}</Button>
       {!session.panel && <Button {...opens("terminal")}>{t("Terminal")}</Button>}
       {desk.status === "restored" && (
-        <Button look="filled" {...opens("question")}>
+        <Button look="filled" data-announce {...opens("question")}>
           {t("Explain it")}
         </Button>
       )}

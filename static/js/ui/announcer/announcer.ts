@@ -10,10 +10,11 @@ const BATCH_MS = 250;
 const KEPT_MS = 10_000;
 /** Typing a character has no result yet, and Tab only moves the focus. */
 const ACTION_KEYS = /^(Enter| |Escape|Home|End|Arrow\w+|Page\w+)$/;
-const OUTERMOST = "[data-announce]:not([data-announce] *)";
+/** A part includes the parts inside it, except for buttons. */
+const PARTS = "[data-announce]:not([data-announce] *), button[data-announce]";
 
 export function startAnnouncer(): void {
-  const queue = new Queue();
+  const queue = new Queue((part) => part instanceof HTMLButtonElement);
   const host = Object.assign(document.createElement("div"), { id: "announcer", className: "unseen" });
   const live = document.createElement("div");
   let timer = 0;
@@ -28,9 +29,7 @@ export function startAnnouncer(): void {
       return schedule();
     }
     // A hidden panel's news waits until it's opened.
-    const parts = [...parent.querySelectorAll(OUTERMOST)].filter(
-      (each) => !each.textContent || each.getClientRects()[0],
-    );
+    const parts = [...parent.querySelectorAll(PARTS)].filter((each) => !each.textContent || each.getClientRects()[0]);
     const text = queue.next(new Map(parts.map((each) => [each, sentencesOf(each)])), performance.now());
     if (text) {
       // A lesson may only exist in the other language.

@@ -15,12 +15,15 @@ const withStop = (text: string): string => (/[.!?…:]["”’)]?$/.test(text) ?
 
 export class Queue {
   readonly #regions = new WeakMap<object, Region>();
-  /** By region or topic, oldest first. */
+  /** By part or topic, oldest first. */
   readonly #waiting = new Map<unknown, () => string[]>();
   #actedAt = -Infinity;
   #quietUntil = 0;
   /** Whether `next` may have something to say later, even if the page stays as it is. */
   isPending = false;
+
+  /** A button is named last, after the news that it responds to. */
+  constructor(private readonly isButton: (part: unknown) => boolean) {}
 
   /** A key or a click also interrupts the screen reader. */
   noteAction(now: number): void {
@@ -35,7 +38,7 @@ export class Queue {
 
   /** Return what to say now, given the sentences in each part of the page. News that has left the page is dropped. */
   next(parts: Map<object, string[]>, now: number): string {
-    const withNews = new Set<Region>();
+    const withNews = new Set<unknown>();
     let isSettling = false;
     for (const [part, sentences] of parts) {
       const region = this.#regions.get(part) ?? new Region();
@@ -43,13 +46,14 @@ export class Queue {
       const news = region.update(sentences, now, this.#actedAt);
       isSettling ||= region.isSettling;
       if (!news.length) continue;
-      withNews.add(region);
-      this.#waiting.set(region, () => {
+      withNews.add(part);
+      this.#waiting.set(part, () => {
         region.markHeard(now);
         return news;
       });
     }
-    for (const key of this.#waiting.keys()) if (key instanceof Region && !withNews.has(key)) this.#waiting.delete(key);
+    for (const key of this.#waiting.keys())
+      if (this.#regions.has(key as object) && !withNews.has(key)) this.#waiting.delete(key);
     const text = now - this.#actedAt < RESULT_MS || now >= this.#quietUntil ? this.#takeAll() : "";
     if (text) this.#quietUntil = now + Math.min(PAUSE_MS_MAX, Math.max(PAUSE_MS, text.length * CHARACTER_MS));
     this.isPending = isSettling || this.#waiting.size > 0;
@@ -57,7 +61,8 @@ export class Queue {
   }
 
   #takeAll(): string {
-    const sentences = new Set([...this.#waiting.values()].flatMap((take) => take()));
+    const waiting = [...this.#waiting].sort(([a], [b]) => Number(this.isButton(a)) - Number(this.isButton(b)));
+    const sentences = new Set(waiting.flatMap(([, take]) => take()));
     this.#waiting.clear();
     return [...sentences].filter(Boolean).map(withStop).join(" ");
   }

@@ -2,7 +2,6 @@
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { t } from "../../words.js";
 import styles from "./caption.module.css";
 import type { Caption } from "./model/scene.ts";
 import type { View } from "./view.ts";
@@ -34,14 +33,7 @@ export function CaptionView({
             <b>{plain(caption.happened)}</b> {plain(caption.next)}
           </span>{" "}
           {actionsFor?.(caption).map(({ label, isMain, isBusy, onClick }) => (
-            <button
-              key={label}
-              type="button"
-              data-main={isMain}
-              aria-busy={isBusy}
-              data-spoken={t("Button: {label}", { label })}
-              onClick={onClick}
-            >
+            <button key={label} type="button" data-main={isMain} aria-busy={isBusy} data-announce onClick={onClick}>
               {label}
             </button>
           ))}

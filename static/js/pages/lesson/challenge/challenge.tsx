@@ -73,17 +73,15 @@ export function ChallengeText({ player }: { player: Player }): VNode {
       </Win>
     );
   }
-  const isTested = !isTesting && (player.hasCurrentTest || player.playback.replay);
+  const status = challenge.is_improving
+    ? t("Your pass is saved")
+    : player.hasCurrentTest || player.playback.replay
+      ? t("Your last test, on a copy of your lab")
+      : t("Your turn");
   const tradeoff = challenge.is_improving && challenge.tradeoff;
   return (
     <div class={styles.challenge}>
-      <p class={styles.kicker}>
-        {challenge.is_improving
-          ? t("Your pass is saved")
-          : isTested
-            ? t("Your last test, on a copy of your lab")
-            : t("Your turn")}
-      </p>
+      <p class={styles.kicker}>{isTesting ? t("Testing a copy of your lab…") : status}</p>
       {sentence(tradeoff ? written(tradeoff.invitation) : title)}
       {tradeoff && <Costs tradeoff={tradeoff} isImproving />}
       {text.map((each) => (
@@ -180,6 +178,8 @@ export function ChallengeHelp({ player }: { player: Player }): VNode {
   function test(): void {
     player.hint = 0;
     if (player.isPhone) dock.show("");
+    // Otherwise, a pass would announce its Continue button before its verdict has loaded.
+    Win.preload();
     playback.test();
   }
 

@@ -153,7 +153,7 @@ export function solvedCard(player: Player): VNode | false {
     player.resetStep !== state.step && (
       <div class={styles.solved} data-solved>
         {t("You’ve already done this step.")}
-        <Button data-spoken={t("Button: {label}", { label: t("Continue") })} onClick={() => player.act("pass")}>
+        <Button data-announce onClick={() => player.act("pass")}>
           {t("Continue")}
         </Button>
       </div>

@@ -10,6 +10,7 @@ import { splitAt } from "../../../workspace/text/sentences.ts";
 import { hintCard, solvedCard } from "../help/hints.tsx";
 import type { Player } from "../player.ts";
 import { continueButton, offer } from "./parts.tsx";
+import { usePodNews } from "./pod-news.ts";
 import styles from "./wait.module.css";
 
 /** Above this speed, the lab is noticeably faster than real time. */
@@ -147,6 +148,7 @@ function Countdown({ player }: { player: Player }): VNode {
     run: { state, phase },
     lab: { store },
   } = player;
+  usePodNews(store);
   const now = store.now();
   const { waiting, running_at: speed = 1 } = store.pace ?? {};
   // Unless the phase times them, heartbeats aren't worth mentioning, and neither is anything else while a prediction is open.
