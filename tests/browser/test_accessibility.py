@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from clusterlab.content.tasks.registry import find_task
+from tests.support.browser.browser_site import update_latest
 from tests.support.browser.classroom import Classroom
 from tests.support.browser.exam import Exam
 from tests.support.browser.learner import Learner
@@ -60,6 +61,104 @@ def test_a_lessons_step_is_read_from_its_start_and_its_answer_shows_in_forced_co
     learner.press("Enter")
     listener.hear("Power off worker-3")
     expect(page.locator("#step-start")).to_be_focused()
+
+
+def test_tab_leads_from_the_terminal_to_continue_once_the_task_is_done(visit: Visit) -> None:
+    visitor = visit()
+    page, listener = visitor.page, Listener(visitor.page)
+    learner = Learner(visitor, at="ask/do")
+    field = page.locator("#terminal textarea")
+
+    visitor.enter_command("kubectl get pods")
+    assert listener.hear("Button: Continue").count("Button: Continue") == 1
+    expect(field).to_be_focused()
+    learner.press("Tab")
+    expect(learner.continue_button).to_be_focused()
+    # The shortcut mustn't become a loop.
+    learner.tab_to("#terminal textarea")
+    learner.press("Tab")
+    expect(page.get_by_role("separator")).to_be_focused()
+
+
+def test_a_saved_file_leads_on_to_the_terminal(visit: Visit) -> None:
+    visitor = visit()
+    page, listener = visitor.page, Listener(visitor.page)
+    learner = Learner(visitor, at="reboot")
+    learner.answer("predict", "b")
+    area = page.locator("#editor .cm-content")
+    expect(area.locator(".cm-activeLine")).to_contain_text("___")
+
+    replace_text(area, "tolerationSeconds: 90")
+    learner.press("Control+s")
+    listener.hear("Button: Open the terminal")
+    learner.press("Tab", "Enter")
+    expect(page.locator("#terminal textarea")).to_be_focused()
+
+
+def test_an_error_is_not_repeated_while_it_is_being_fixed(visit: Visit) -> None:
+    visitor = visit()
+    page = visitor.page
+    learner = Learner(visitor, "you-only-say-how-many", at="number/do")
+    area, note = page.locator("#editor .cm-content"), page.locator("[data-line-note]")
+    expect(area).to_contain_text("replicas: 4")
+    pod = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    %s: nginx\n"
+    replace_text(area, pod % "imag")
+    area.press("Control+Enter")
+    expect(note).to_contain_text("What kubectl said")
+    learner.wait_for_server()
+
+    first = note.element_handle()
+    area.press("Control+Home")
+    learner.press("End", "Space")
+    assert first.evaluate("note => note.isConnected")
+
+    replace_text(area, pod % "image")
+    # The file is on its way until this script has returned.
+    advice = area.evaluate(
+        """async (area) => {
+          area.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", ctrlKey: true }));
+          await new Promise(requestAnimationFrame);
+          return document.querySelector("#coach")?.textContent ?? "";
+        }"""
+    )
+    assert "imag" not in advice
+    expect(page.locator("#editor .said")).to_contain_text("created")
+
+
+def test_the_focus_stays_near_a_deleted_pod(visit: Visit) -> None:
+    visitor = visit()
+    page = visitor.page
+    visitor.open_lab().pause()
+    pods = page.locator("#scene button[data-kind=Pod]:visible")
+
+    for opens_inspector in (False, True):
+        key = str(pods.first.get_attribute("data-key"))
+        pod = page.locator(f'#scene button[data-key="{key}"]')
+        visitor.show_tab("terminal")
+        visitor.enter_command(f"kubectl delete pod {key.split('/')[1]} --wait=false")
+        pod.focus()
+        if opens_inspector:
+            page.keyboard.press("Enter")
+            expect(page.locator("#inspector [data-close]")).to_be_focused()
+        visitor.advance(60)
+        expect(pod).to_have_count(0)
+        if opens_inspector:
+            page.keyboard.press("Escape")
+        expect(page.locator("#scene [data-kind=Pod]:focus")).to_be_visible()
+
+
+def test_no_tab_stop_beside_an_endings_rule_is_silent(visit: Visit) -> None:
+    visitor = visit()
+    page, listener = visitor.page, Listener(visitor.page)
+    learner = Learner(visitor, "you-only-say-how-many")
+    update_latest(visitor.site, "lessons_run", "step = '', phase = '', done_at = begun_at")
+    page.reload()
+    expect(page.locator(".ending-shop iframe")).to_be_visible()
+
+    learner.tab_to(".recap-rule [data-term=rollout]")
+    listener.hear("[Rr]ollout: ")
+    learner.press("Tab")
+    expect(page.get_by_role("button", name="Take the challenge")).to_be_focused()
 
 
 def test_the_editor_says_its_indentation_and_tab_leaves_it(visit: Visit) -> None:
@@ -138,7 +237,7 @@ def test_a_survival_level_by_ear_in_a_zoomed_window(visit: Visit) -> None:
     assert zoom_problems(page) == []
 
     press(page, "Break it again")
-    listener.hear("It survived, but it’s over budget")
+    assert "Over budget: " in listener.hear("It survived, but it’s over budget")
     assert zoom_problems(page) == []
 
 
@@ -163,6 +262,16 @@ def test_an_alert_by_ear_in_a_zoomed_window(visit: Visit) -> None:
     listener.hear("Not restored")
     expect(page.locator("#review > h2")).to_be_focused()
     assert zoom_problems(page) == []
+
+
+def test_a_repaired_alert_names_its_next_button(visit: Visit) -> None:
+    visitor = visit()
+    page, listener = visitor.page, Listener(visitor.page)
+    page.goto(visitor.submit(link_to("cant-pay", "selector-typo")))
+    listener.hear("Select a part")
+
+    visitor.enter_command("kubectl set selector service pay app=pay")
+    listener.hear("alert.*Button: Explain it")
 
 
 def test_a_task_and_an_exam_in_a_zoomed_window(visit: Visit) -> None:
