@@ -1,5 +1,7 @@
 """Using ClusterLab by ear, by keyboard, in a zoomed window and in forced colors."""
 
+import re
+
 import pytest
 from playwright.sync_api import Page, expect
 
@@ -104,8 +106,7 @@ def test_an_error_is_not_repeated_while_it_is_being_fixed(visit: Visit) -> None:
     pod = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    %s: nginx\n"
     replace_text(area, pod % "imag")
     area.press("Control+Enter")
-    expect(note).to_contain_text("What kubectl said")
-    learner.wait_for_server()
+    expect(note).to_contain_text(re.compile("Line 8: .*Check its spelling.*What kubectl said"))
 
     first = note.element_handle()
     area.press("Control+Home")
