@@ -6,6 +6,7 @@ import { type Command, type Result, appOf, parse, parseLine } from "./command.ts
 const USAGE_ERROR =
   /command not found|unknown (command|(shorthand )?flag)|is unknown|unable to (match|parse)|doesn't have a resource type|--help|-h' for help/;
 const NOT_FOUND = /not found|No such/;
+const ECHO = /(?:^|\|\||&&|;)\s*(?:echo|printf)\b.*/s;
 /** These flags change what a command is about, so adding one makes it a different command. */
 const SCOPE_FLAGS = ["namespace", "as", "context", "previous", "header", "insecure", "dry-run", "help", "h"];
 const COSMETIC_FLAGS = ["s", "S", "i", "t", "rm", "tail"];
@@ -45,10 +46,11 @@ export function completes(result: Result, { model, offered, prints }: TerminalTa
   const user = parse(model).flags.as;
   if (user && !typed.some(({ flags }) => flags.as === user)) return false;
   if (isSame) return matches(stdout + stderr).length > 0;
-  const isEcho = /^(echo|printf)\b/.test(line);
-  const isNew = (found: string) => !line.includes(found.trim());
+  // Neither do words that the learner echoed, or that an error repeats.
+  const isNewIn = (text?: string) => (found: string) => !text?.includes(found.trim());
   return (
-    matches(stdout).some((found) => !isEcho || isNew(found)) || (!NOT_FOUND.test(stderr) && matches(stderr).some(isNew))
+    matches(stdout).some(isNewIn(ECHO.exec(line)?.[0])) ||
+    (!NOT_FOUND.test(stderr) && matches(stderr).some(isNewIn(line)))
   );
 }
 
