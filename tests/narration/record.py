@@ -20,6 +20,7 @@ from tools.vendor import find_node
 TURN_MS = 100
 LEAD_MS = 1_500
 """A command comes this long before the outage that it starts, at most."""
+REPAIRS = ("power-on", "heal", "start-process")
 TESTS = Path(__file__).parents[1]
 
 
@@ -95,6 +96,17 @@ class Recording(JournaledLab):
             return None
         start, end = outages[-1].start, outages[-1].end or self.lab.now
 
+        failed_before = truth.failed_requests(
+            Playback(self.history).play_to(start, before_commands=True).world
+        )
+
+        def can_be_cause(action):
+            # A repair that precedes every failed request only restores the state that the next fault finds.
+            is_early_repair = (
+                action["line"].startswith(REPAIRS) and action["before"]["failed"] <= failed_before
+            )
+            return start - LEAD_MS <= action["at"] < end and not is_early_repair
+
         def count_without(ids):
             journal = [each for each in self.history.journal if each.id not in ids]
             playback = Playback(self.history._replace(journal=journal))
@@ -102,7 +114,7 @@ class Recording(JournaledLab):
             return truth.failed_requests(playback.play_to(end).world) - before
 
         failed = count_without([])
-        during = (each for each in self.actions if failed and start - LEAD_MS <= each["at"] < end)
+        during = filter(can_be_cause, self.actions) if failed else ()
         return {"failed": failed, "without": [[e["line"], count_without(e["ids"])] for e in during]}
 
     def _with_truth(self, steps):

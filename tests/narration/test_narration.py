@@ -42,6 +42,7 @@ SCRIPTS = [
     "default: cut worker-3; watch 10; kubectl taint node worker-3 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; watch 20",
     "shop-v2: cut worker-4 worker-2; watch 5",
     "default: power-off worker-2; watch 10; power-off worker-1; watch 5; kubectl delete node worker-2; watch 8",
+    "default: power-off cp-1; watch 20; power-on cp-1; watch 20; kill-process worker-2 kubelet; watch 2; start-process worker-2 kubelet; watch 5; power-off zone/b; watch 45",
 ]
 
 CONTROLLER = "kubectl scale -n envoy-gateway-system deploy/envoy-gateway --replicas="
