@@ -23,7 +23,7 @@ IN_TEMPLATE = re.compile(r"""{%\s*trans(?:late)?\s+("[^"]*"|'[^']*')""")
 IN_BLOCK = re.compile(
     r"{%\s*blocktrans(?:late)?\b[^%]*%}(.*?){%\s*endblocktrans(?:late)?\s*%}", re.S
 )
-IN_PYTHON = re.compile(r"""\bn?gettext(?:_noop)?\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
+IN_PYTHON = re.compile(r"""\bn?gettext(?:_noop|_lazy)?\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 VARIABLE = re.compile(r"{{\s*(\w+)\s*}}")
 
 
