@@ -13,7 +13,7 @@ function openTask() {
     run: { place: "mount/do", phase: { solutions: [], commands: [] }, state: { lesson: "volumes", step: "mount", values: {}, controls: [] } },
     lab: { store: { commands: { all: new Map() } } },
     controls: {},
-    dock: { editor: { name: "db.yaml", isFile: false }, files: {}, host: { table: () => ({}) } },
+    dock: { editor: { name: "db.yaml", isFile: false, sender: { shown: null } }, files: {}, host: { table: () => ({}) } },
   };
   const coach = new Coach(player);
   coach.begin();
