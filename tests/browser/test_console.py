@@ -34,7 +34,7 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
     room.next("Close question")
     room.next("Show answers")
     # The question has paused the lab, so a write has to wait.
-    lab.locator("#terminal textarea").focus()
+    lab.locator("#terminal textarea:visible").focus()
     page.keyboard.insert_text("kubectl scale deployment/web --replicas=5")
     page.keyboard.press("Enter")
     expect(lab.locator("#terminal .waiting")).to_have_text("Ctrl-C to stop")

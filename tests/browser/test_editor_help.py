@@ -100,7 +100,7 @@ def test_a_commands_gap_must_be_filled_and_takes_what_the_learner_types(visit: V
     terminal = player.page.locator("#terminal")
 
     expect(terminal).to_contain_text("=cpu=___")
-    terminal.locator("textarea").focus()
+    player.visitor.focus_terminal()
     player.page.keyboard.press("Control+u")
     player.page.keyboard.type("kubectl get deployments\n")
     expect(terminal).to_contain_text(re.compile("UP-TO-DATE.*=cpu=___", re.DOTALL))

@@ -189,7 +189,7 @@ spec: {{ports: [{{port: {port}, targetPort: 80}}], selector: {{app: {app}}}}}"""
     expect(page.locator("#terminal")).to_be_hidden()
     opener.click()
     visitor.wait_for_output(f"service/{app} selector updated")
-    page.locator("#terminal textarea").focus()
+    visitor.focus_terminal()
     visitor.resize(390, 360)
     expect(page.locator(f'[data-app$="/{app}"] [data-kind=Pod]').first).to_be_in_viewport(ratio=0.9)
     visitor.resize(390, 844)

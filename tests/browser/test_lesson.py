@@ -204,7 +204,7 @@ def test_a_file_is_edited_kept_across_a_reload_and_built(visit: Visit) -> None:
     learner.continue_button.click()
     learner.wait_for_task()
 
-    page.locator("#terminal textarea").focus()
+    learner.visitor.focus_terminal()
     page.keyboard.press("Control+u")
     page.keyboard.type("ls\n")
     expect(learner.column.locator("#coach")).to_contain_text(

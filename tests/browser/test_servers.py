@@ -22,7 +22,7 @@ def test_apps_that_conflict_on_one_server_run_side_by_side_in_containers(visit: 
     learner.press_continue("after")
     learner.answer("predict", "a")
     learner.wait_for_phase("do")
-    learner.page.locator("#terminal textarea").focus()
+    learner.visitor.focus_terminal()
     learner.page.keyboard.type("docker run -d --name chat team.local/chat\n")
     learner.wait_for_phase("after")
 

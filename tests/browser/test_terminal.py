@@ -24,7 +24,7 @@ def press(page: Page, *keys: str) -> None:
 
 def clear(learner: Visitor) -> None:
     """Empty the command line and the screen, so that a check can't match an earlier one's output."""
-    learner.page.locator("#terminal textarea").focus()
+    learner.focus_terminal()
     press(learner.page, "End", "Control+u")
     advance_until_prompt(learner, "$")
     learner.enter_command("clear")
@@ -85,7 +85,7 @@ def check_a_line_can_be_edited_and_recalled_from_history(learner: Visitor) -> No
     press(page, "Control+u")
     page.reload()
     learner.wait_for_lab()
-    page.locator("#terminal textarea").focus()
+    learner.focus_terminal()
     learner.wait_for_prompt()
     press(page, "ArrowUp")
 

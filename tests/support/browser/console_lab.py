@@ -41,7 +41,7 @@ class ConsoleLab:
         elif not self.area.locator("#terminal").count():
             self.page.evaluate(SETTLE)
             self.page.keyboard.press("/")
-        self.area.locator("#terminal textarea").focus()
+        self.area.locator("#terminal textarea:visible").focus()
         self.page.keyboard.insert_text(line)
         self.page.keyboard.press("Enter")
         expect(self.area.get_by_role("log")).to_contain_text(re.compile(until))

@@ -221,11 +221,15 @@ class Visitor:
 
     # --- the terminal and the editor
 
+    def focus_terminal(self) -> None:
+        """Focus the command line once it shows. It's hidden while a lesson loads, and `focus()` would do nothing."""
+        self.page.locator("#terminal textarea:visible").focus()
+
     def enter_command(self, line: str) -> None:
         """Enter a line in the terminal. In a free lab, that brings the terminal to the front."""
         if self.page.locator("[data-opens=terminal][aria-expanded=false]").count():
             self.show_tab("terminal")
-        self.page.locator("#terminal textarea").focus()
+        self.focus_terminal()
         self.page.keyboard.insert_text(line)
         self.page.keyboard.press("Enter")
 
@@ -383,7 +387,6 @@ def open_terminal(visit: Visit, lang: str = "en", **more: object) -> Visitor:
     if more.get("is_mobile"):
         learner.page.locator("[data-opens=terminal]").tap()
     learner.page.locator("#terminal").scroll_into_view_if_needed()
-    expect(learner.page.locator("#terminal textarea")).to_be_attached()
-    learner.page.locator("#terminal textarea").focus()
+    learner.focus_terminal()
     learner.wait_for_prompt()
     return learner
