@@ -6,7 +6,8 @@ import { type Command, type Result, appOf, parse, parseLine } from "./command.ts
 const USAGE_ERROR =
   /command not found|unknown (command|(shorthand )?flag)|is unknown|unable to (match|parse)|doesn't have a resource type|--help|-h' for help/;
 const NOT_FOUND = /not found|No such/;
-const ECHO = /(?:^|\|\||&&|;)\s*(?:echo|printf)\b.*/s;
+/** An echo and the filters that it's piped to, up to the next command. */
+const ECHO = /(?:^|\|\||&&|;)\s*(?:echo|printf)\b(?:"[^"]*"|'[^']*'|(?!;|&&|\|\|).)*/gs;
 /** These flags change what a command is about, so adding one makes it a different command. */
 const SCOPE_FLAGS = ["namespace", "as", "context", "previous", "header", "insecure", "dry-run", "help", "h"];
 const COSMETIC_FLAGS = ["s", "S", "i", "t", "rm", "tail"];
@@ -46,10 +47,10 @@ export function completes(result: Result, { model, offered, prints }: TerminalTa
   const user = parse(model).flags.as;
   if (user && !typed.some(({ flags }) => flags.as === user)) return false;
   if (isSame) return matches(stdout + stderr).length > 0;
-  // Neither do words that the learner echoed, or that an error repeats.
+  // Words don't count if the learner echoed them, or if an error only repeats the command.
   const isNewIn = (text?: string) => (found: string) => !text?.includes(found.trim());
   return (
-    matches(stdout).some(isNewIn(ECHO.exec(line)?.[0])) ||
+    matches(stdout).some(isNewIn(line.match(ECHO)?.join())) ||
     (!NOT_FOUND.test(stderr) && matches(stderr).some(isNewIn(line)))
   );
 }
