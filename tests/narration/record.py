@@ -96,9 +96,14 @@ class Recording(JournaledLab):
             return None
         start, end = outages[-1].start, outages[-1].end or self.lab.now
 
-        failed_before = truth.failed_requests(
-            Playback(self.history).play_to(start, before_commands=True).world
-        )
+        def count_without(ids):
+            """Return how many requests have failed before the outage, and how many fail during it."""
+            journal = [each for each in self.history.journal if each.id not in ids]
+            playback = Playback(self.history._replace(journal=journal))
+            before = truth.failed_requests(playback.play_to(start, before_commands=True).world)
+            return before, truth.failed_requests(playback.play_to(end).world) - before
+
+        failed_before, failed = count_without([])
 
         def can_be_cause(action):
             # A repair that precedes every failed request only restores the state that the next fault finds.
@@ -107,15 +112,9 @@ class Recording(JournaledLab):
             )
             return start - LEAD_MS <= action["at"] < end and not is_early_repair
 
-        def count_without(ids):
-            journal = [each for each in self.history.journal if each.id not in ids]
-            playback = Playback(self.history._replace(journal=journal))
-            before = truth.failed_requests(playback.play_to(start, before_commands=True).world)
-            return truth.failed_requests(playback.play_to(end).world) - before
-
-        failed = count_without([])
         during = filter(can_be_cause, self.actions) if failed else ()
-        return {"failed": failed, "without": [[e["line"], count_without(e["ids"])] for e in during]}
+        without = [[each["line"], count_without(each["ids"])[1]] for each in during]
+        return {"failed": failed, "without": without}
 
     def _with_truth(self, steps):
         """Return the steps of Why?, each with what a separate replay finds at its moment."""
