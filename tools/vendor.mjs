@@ -119,6 +119,7 @@ async function dropEmptyChunks(outputs) {
     const empty = output.imports.filter(({ path, kind }) => kind === "import-statement" && outputs[path]?.bytes === 0);
     for (const { path } of empty) await writeFile(file, (await readFile(file, "utf8")).replace(`import"./${basename(path)}";`, ""));
     output.imports = output.imports.filter((each) => !empty.includes(each));
+    for (const { path } of empty) await rm(path, { force: true });
   }
 }
 
