@@ -6,6 +6,8 @@ import os
 from django.conf import settings
 from django.http import HttpRequest
 
+from clusterlab.start_command import start_command
+
 WILDCARD_HOSTS = ("0.0.0.0", "::")
 
 
@@ -14,7 +16,7 @@ def lan_setup_hint() -> str:
     if _host() in WILDCARD_HOSTS:
         # Containers cannot know the address of the machine that they are on.
         return "ALLOWED_HOSTS=localhost,ADDRESS"
-    return f"HOST={WILDCARD_HOSTS[0]} {settings.START_COMMAND}"
+    return start_command(HOST=WILDCARD_HOSTS[0])
 
 
 def _host() -> str:

@@ -53,4 +53,4 @@ class Command(BaseCommand):
                 f"The backup comes from another release ({restored.release}). To go back to that "
                 "release, install it now, because starting this one updates the data."
             )
-        self.stdout.write(f"To start the site, run: {settings.START_COMMAND}")
+        self.stdout.write(f"Start the site with its usual settings: {settings.START_COMMAND}")

@@ -44,6 +44,7 @@ from clusterlab.runtime.site.workers import (
     count_cores,
 )
 from clusterlab.settings import broker_url
+from clusterlab.start_command import start_command
 
 READY_S = 180.0
 """A busy old machine can take two minutes to start. A child process that exits is noticed immediately."""
@@ -185,7 +186,7 @@ class Command(BaseCommand):
         if not is_ours:
             raise CommandError(
                 "Another ClusterLab site with a different database is using the Redis at REDIS_URL. "
-                f"To share it, give this site a prefix: REDIS_PREFIX=second {settings.START_COMMAND}"
+                f"To share it, give this site a prefix: {start_command(REDIS_PREFIX='second')}"
             )
         _use_static_files(state_folder.collect_static_files(settings.STATE_DIR, has_own_redis))
         # This process has already run Django's system checks, which import every view.
@@ -288,7 +289,7 @@ def _lock_state_folder(address: str, is_shared: bool) -> IO[str]:
         raise CommandError(
             f"Another ClusterLab is already using this state folder: {problem}\n"
             "Stop it first, or give this one its own folder and port: "
-            f"CLUSTERLAB_STATE=~/second PORT=8001 {settings.START_COMMAND}"
+            f"{start_command(CLUSTERLAB_STATE='~/second', PORT='8001')}"
         ) from None
 
 
@@ -303,7 +304,7 @@ def _explain_bind_error(host: str, port: int, problem: OSError) -> str:
     if problem.errno == errno.EADDRINUSE:
         return (
             f"Port {port} on {host} is already in use ({problem.strerror}). "
-            f"Try another port: PORT={port + 1 if port < 65535 else 8000} {settings.START_COMMAND}"
+            f"Try another port: {start_command(PORT=str(port + 1 if port < 65535 else 8000))}"
         )
     if problem.errno == errno.EACCES:
         return f"Port {port} requires root ({problem.strerror}). Choose a port above 1023."

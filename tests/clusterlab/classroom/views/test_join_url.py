@@ -49,7 +49,12 @@ def test_an_instructor_reads_how_this_server_lets_phones_in(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.delenv("HOST", raising=False)
+    monkeypatch.delenv("PORT", raising=False)
     assert join_url.lan_setup_hint() == "HOST=0.0.0.0 make run"
+
+    monkeypatch.setenv("HOST", "127.0.0.1")
+    monkeypatch.setenv("PORT", "8001")
+    assert join_url.lan_setup_hint() == "HOST=0.0.0.0 PORT=8001 make run"
 
     monkeypatch.setenv("HOST", "0.0.0.0")
     assert join_url.lan_setup_hint().startswith("ALLOWED_HOSTS=")

@@ -232,12 +232,17 @@ def test_how_many_processes_run_labs_is_a_number(
 @pytest.mark.parametrize(
     ("number", "said"),
     [
-        (errno.EADDRINUSE, "Try another port: PORT=81 make run"),
+        (errno.EADDRINUSE, "Try another port: HOST=here PORT=81 make run"),
         (errno.EACCES, "Choose a port above 1023"),
         (errno.EADDRNOTAVAIL, "HOST must be an address of this machine, not 'here'"),
     ],
 )
-def test_a_port_that_cannot_be_used_is_said_with_what_to_do(number: int, said: str) -> None:
+def test_a_port_that_cannot_be_used_is_said_with_what_to_do(
+    monkeypatch: pytest.MonkeyPatch, number: int, said: str
+) -> None:
+    monkeypatch.setenv("HOST", "here")
+    monkeypatch.setenv("PORT", "80")
+
     assert said in _explain_bind_error("here", 80, OSError(number, os.strerror(number)))
 
 
