@@ -14,6 +14,8 @@ SIOCGIFADDR = 0x8915
 """Linux's question for the address of a network interface (netdevice(7))."""
 ROUTES = Path("/proc/net/route")
 LOOPBACK_HOSTS = ("localhost", "127.0.0.1", "[::1]")
+SPARE_PORTS = range(8001, 8100)
+"""For a second site on this machine. The first uses 8000 by default."""
 CACHE_TTL_S = 10.0
 """A lookup is slow on some systems, and every request needs the result."""
 
@@ -77,6 +79,15 @@ def check_port_free(host: str, port: int) -> None:
     with socket.socket(address_family(host)) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         probe.bind((host, port))
+
+
+def find_spare_port(host: str) -> int | None:
+    """Return the first of `SPARE_PORTS` that is free."""
+    for port in SPARE_PORTS:
+        with contextlib.suppress(OSError):
+            check_port_free(host, port)
+            return port
+    return None
 
 
 def address_family(host: str) -> socket.AddressFamily:

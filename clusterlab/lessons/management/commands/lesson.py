@@ -1,7 +1,6 @@
 """`clusterlab lesson new|try|prove|pack|unpack FOLDER`, or `manage.py lesson …`: tools for lesson authors."""
 
 import argparse
-import contextlib
 import os
 import shutil
 import sys
@@ -21,8 +20,6 @@ from simulation.scenarios.encodings import escape_unencodable_output
 
 STARTER = Path(loader.__file__).parent / "starter"
 TASK_STARTER = STARTER.parents[1] / "tasks" / "starter"
-PORTS = range(8001, 8100)
-"""For who tries a lesson while the site itself runs at 8000."""
 OF_THE_SITE = (
     "ALLOWED_HOSTS",
     "BEHIND_TLS",
@@ -142,8 +139,7 @@ class Command(BaseCommand):
 
 
 def _free_port() -> int:
-    for port in PORTS:
-        with contextlib.suppress(OSError):
-            addresses.check_port_free("127.0.0.1", port)
-            return port
-    raise CommandError(f"Ports {PORTS[0]} to {PORTS[-1]} are in use. Set another with PORT=9000.")
+    if port := addresses.find_spare_port("127.0.0.1"):
+        return port
+    first, *_, last = addresses.SPARE_PORTS
+    raise CommandError(f"Ports {first} to {last} are in use. Set another with PORT=9000.")

@@ -93,7 +93,7 @@ class Command(BaseCommand):
         has_own_redis = not os.environ.get("REDIS_URL")
         # The lock is held until this process exits. Servers that share a Redis can also share the lock.
         needs_lock = has_own_redis or not os.environ.get("DATABASE_URL")
-        lock = _lock_state_folder(direct_url(host, port), not has_own_redis) if needs_lock else None
+        lock = _lock_state_folder(host, port, not has_own_redis) if needs_lock else None
         _check_port(host, port)
         _on_stop_signal(_interrupt)
         self.stdout.write("  Starting ClusterLab. Its address will appear here when it's ready.")
@@ -282,14 +282,15 @@ def _own_name() -> str:
     return hashlib.sha256(where.encode()).hexdigest()[:8]
 
 
-def _lock_state_folder(address: str, is_shared: bool) -> IO[str]:
+def _lock_state_folder(host: str, port: int, is_shared: bool) -> IO[str]:
     try:
-        return state_folder.lock_folder(settings.STATE_DIR, address, is_shared)
+        return state_folder.lock_folder(settings.STATE_DIR, direct_url(host, port), is_shared)
     except state_folder.FolderInUse as problem:
+        spare_port = addresses.find_spare_port(host) or port
         raise CommandError(
             f"Another ClusterLab is already using this state folder: {problem}\n"
             "Stop it first, or give this one its own folder and port: "
-            f"{start_command(CLUSTERLAB_STATE='~/second', PORT='8001')}"
+            f"{start_command(CLUSTERLAB_STATE='~/second', PORT=str(spare_port))}"
         ) from None
 
 

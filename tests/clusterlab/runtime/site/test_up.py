@@ -19,7 +19,12 @@ import yaml
 from django.core.management import CommandError
 from django.test import override_settings
 
-from clusterlab.runtime.management.commands.up import _explain_bind_error, _host_workers
+from clusterlab import addresses
+from clusterlab.runtime.management.commands.up import (
+    _explain_bind_error,
+    _host_workers,
+    _lock_state_folder,
+)
 from clusterlab.runtime.site import state_folder, supervisor
 from clusterlab.runtime.site.web import direct_url, public_url
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
@@ -187,6 +192,21 @@ def test_children_get_more_open_files_and_die_when_it_is_killed(
     assert len(folders) == 1
     wait_until(lambda: not any(map(is_alive, children)))
     wait_until(lambda: not list(short_tmp_path.glob("clusterlab-*")))
+
+
+def test_a_second_site_is_offered_a_port_that_the_first_does_not_use(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    used, spare = free_port(), free_port()
+    monkeypatch.setattr(addresses, "SPARE_PORTS", [used, spare])
+
+    with (
+        override_settings(STATE_DIR=tmp_path),
+        socket.create_server(("127.0.0.1", used)),
+        _lock_state_folder("127.0.0.1", used, is_shared=False),
+        pytest.raises(CommandError, match=f"PORT={spare} "),
+    ):
+        _lock_state_folder("127.0.0.1", used, is_shared=False)
 
 
 @pytest.mark.slow
