@@ -340,6 +340,8 @@ def test_the_problems_that_a_step_starts_with_are_not_given_away(call: Call) -> 
         ("kubectl get nodes", "worker-1", "kubectl get pods -o wide | grep worker-1; echo", True),
         ("kubectl get nodes", "worker-1", "echo; kubectl get pods -o wide | grep worker-1", True),
         ("kubectl get nodes", "worker-1", "echo; echo 'a; worker-1'", False),
+        ("kubectl get nodes", "worker-1", r"echo a\; worker-1", False),
+        ("kubectl get nodes", "worker-1", r'echo "a\"; worker-1"', False),
         ("kubectl get pods --as jun", "Forbidden", "kubectl describe pods --as jun", True),
         ("kubectl auth whoami --as jun", "^Username", "kubectl --as=jun auth whoami", True),
         ("kubectl auth whoami --as jun", "^Username", "kubectl auth whoami", False),

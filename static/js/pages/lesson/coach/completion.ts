@@ -7,7 +7,7 @@ const USAGE_ERROR =
   /command not found|unknown (command|(shorthand )?flag)|is unknown|unable to (match|parse)|doesn't have a resource type|--help|-h' for help/;
 const NOT_FOUND = /not found|No such/;
 /** An echo and the filters that it's piped to, up to the next command. */
-const ECHO = /(?:^|\|\||&&|;)\s*(?:echo|printf)\b(?:"[^"]*"|'[^']*'|(?!;|&&|\|\|).)*/gs;
+const ECHO = /(?:^|\|\||&&|;)\s*(?:echo|printf)\b(?:\\.|"(?:\\.|[^"\\])*"|'[^']*'|(?!;|&&|\|\|).)*/gs;
 /** These flags change what a command is about, so adding one makes it a different command. */
 const SCOPE_FLAGS = ["namespace", "as", "context", "previous", "header", "insecure", "dry-run", "help", "h"];
 const COSMETIC_FLAGS = ["s", "S", "i", "t", "rm", "tail"];
