@@ -18,6 +18,8 @@ globalThis.labControl = (() => {
   const stopsRead = new Map();
   let onMessage = () => {};
   let deadline = 0;
+  /** How many times the lab has reported that a command is blocked. */
+  let blockedReports = 0;
 
   globalThis.WebSocket = class extends WebSocket {
     constructor(url) {
@@ -39,7 +41,7 @@ globalThis.labControl = (() => {
     } else if (message.t === "snapshot" || message.t === "delta") {
       Object.assign(lab, { epoch: message.epoch, at: message.at, isPaused: message.pace?.paused ?? lab.isPaused });
       if (message.watch) stops.set(message.watch.id, message.watch.came);
-    }
+    } else if (message.t === "answer" && message.body?.blocked) blockedReports += 1;
     onMessage();
   }
 
@@ -61,6 +63,13 @@ globalThis.labControl = (() => {
     const observer = new globalThis.MutationObserver(() => onMessage());
     observer.observe(body, { attributeFilter: ["data-busy"] });
     await waitFor(() => !reasons.some((reason) => body.dataset.busy?.includes(reason))).finally(() => observer.disconnect());
+  }
+
+  /** Wait for the page's input queue. A line may be queued behind a command that has ended since the page last polled it. */
+  async function sendInput() {
+    const before = blockedReports;
+    await waitFor(() => !globalThis.document.querySelector("#terminal [data-queued]") || blockedReports > before);
+    await idle("input");
   }
 
   const request = (pace) => order({ pace });
@@ -149,7 +158,7 @@ globalThis.labControl = (() => {
     drawn,
     async run(name, args, timeoutMs) {
       deadline = realNow() + timeoutMs;
-      await idle("input");
+      await sendInput();
       await commands[name](...args);
       await drawn();
       return lab.at;
