@@ -9,14 +9,19 @@ from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
 
+SUBMIT_BEFORE_THE_NEXT_DRAW = """(field, text) => {
+  field.value = text;
+  field.dispatchEvent(new InputEvent("input", { bubbles: true }));
+  field.form.requestSubmit();
+}"""
+
 
 def check_a_typed_path_becomes_the_matching_rule(player: CoursePlayer) -> None:
     path = player.page.get_by_role("combobox", name="Send this path to page")
     path.press("Enter")
     expect(player.column).to_contain_text("Compare the marked rule")
 
-    path.fill("/cart/win")
-    path.press("Enter")
+    path.evaluate(SUBMIT_BEFORE_THE_NEXT_DRAW, "/cart/win")
 
     expect(player.column).to_have_attribute("data-at", "match/after")
 

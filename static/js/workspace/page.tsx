@@ -2,7 +2,7 @@
 
 import { effect, untracked } from "@preact/signals";
 import { type ComponentChildren, options, render } from "preact";
-import { keepDrawn, scheduleRender } from "../core/draw.ts";
+import { flush, keepDrawn, scheduleRender } from "../core/draw.ts";
 import { fontLoads } from "../core/fonts.ts";
 import { type Lab, hasServers, isRunning } from "../core/lab.ts";
 import { keepFocus } from "./keep-focus.ts";
@@ -49,5 +49,7 @@ export function startPage(
   // The caller creates its lab after this returns.
   queueMicrotask(() => effect(() => void (document.body.dataset.busy = busyReasons(getLab(), isAsking()))));
   options.debounceRendering = (renderComponents) => scheduleRender(() => keepFocus(renderComponents));
+  // A form's handler knows only the text that was drawn, and Enter can come before the next frame.
+  addEventListener("submit", flush, { capture: true });
   closeMenusOnLeave();
 }
