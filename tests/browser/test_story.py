@@ -15,8 +15,10 @@ def test_the_captions_why_has_evidence_in_forward_order(visit: Visit) -> None:
     expect(learner.not_ready_mark("worker-3")).to_be_visible()
 
     learner.page.locator("[data-caption]").get_by_text("Why?").click()
-    learner.page.locator("#loop").get_by_text("Waiting").click()
-    learner.page.get_by_role("button", name="Evidence").click()
+    step = learner.page.locator("#loop").get_by_text("Waiting")
+    evidence = learner.page.get_by_role("button", name="Evidence").element_handle()
+    # On a slow device, the second click comes before the step has been drawn.
+    step.evaluate("(step, evidence) => { step.click(); evidence.click(); }", evidence)
 
     causes = learner.page.locator("#story [data-chain] li")
     expect(causes.first).to_contain_text("worker-3 was powered off")

@@ -77,7 +77,7 @@ export class Why extends FrameCursor implements Narrator {
 
   get picture(): Narrator["picture"] {
     const { sentences, level, evidence } = this.steps[this.index];
-    const openEvidence = { label: t("Evidence"), onClick: () => this.loop.session.explain(evidence!) };
+    const openEvidence = { label: t("Evidence"), onClick: () => this.#openEvidence() };
     return {
       ...viewOf(this.steps[this.index]),
       caption: { level, happened: sentences[0], next: sentences[1] ?? "", claims: [] },
@@ -97,6 +97,12 @@ export class Why extends FrameCursor implements Narrator {
         onClose={() => loop.session.actions.look(null)}
       />
     );
+  }
+
+  /** The user may have moved to another step since the button was drawn. */
+  #openEvidence(): void {
+    const { evidence } = this.steps[this.index];
+    if (evidence) this.loop.session.explain(evidence);
   }
 
   get #showsEvidence(): boolean {
