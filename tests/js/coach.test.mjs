@@ -39,6 +39,18 @@ test("the previous step's file, whose result arrives late, doesn't count as an e
   assert.equal(await messageOf(coach), undefined);
 });
 
+test("attempts stay in order when an earlier one's lookup is slow", async () => {
+  const { coach, player } = openTask();
+  let respond;
+  const lookup = new Promise((resolve) => (respond = resolve));
+  player.lab.order = () => lookup;
+  const slow = coach.note({ ...APPLIED, stdout: "pod/peek created" });
+  await coach.note({ ...APPLIED, line: "help" });
+  respond({ stdout: "default peek" });
+  await slow;
+  assert.deepEqual(coach.attempts.map(({ line, lookup }) => [line, lookup]), [[APPLIED.line, "default peek"], ["help", undefined]]);
+});
+
 test("a near miss that is a mistake isn't shown while the goal holds", async () => {
   const { coach, player } = openTask();
   player.run.phase.near = { other: [[["text", "Not that one."]]] };

@@ -21,7 +21,7 @@ const isDue = (at: number) => !isWithin(at, 0);
 
 export class Coach {
   @tracked accessor message: Rules.Message | undefined;
-  @tracked accessor attempts: Attempt[] = [];
+  @tracked accessor attempts: (Attempt & { order: number })[] = [];
   /** Whether a challenge was tested after the learner's latest attempt. Its failed check then matters more than the message. */
   @tracked accessor isOlderThanTest = false;
   @tracked accessor #rules: typeof Rules | null = null;
@@ -34,6 +34,8 @@ export class Coach {
   #pending = { key: "", delayMs: 0, dueAt: 0 };
   /** Counts the screens, so that a late result is dropped. */
   #turn = 0;
+  /** Counts the attempts, because their lookups can finish in any order. */
+  #order = 0;
   readonly #seenButtons = new Set<string>();
 
   constructor(private readonly player: Player) {}
@@ -64,7 +66,7 @@ export class Coach {
 
   /** Take a command that has ended. `sent` is the editor's text, if its button ran the command. */
   async note(result: Result, sent?: string): Promise<void> {
-    const turn = this.#turn;
+    const [turn, order] = [this.#turn, this.#order++];
     const {
       player,
       player: { dock, run, lab },
@@ -88,7 +90,8 @@ export class Coach {
       ? await lab.order<{ stdout: string }>({ ask: "line", line, is_lookup: true }).catch(() => null)
       : null;
     if (turn !== this.#turn) return;
-    this.attempts = [...this.attempts, { ...result, file, isOffered, lookup: answer?.stdout }].slice(-ATTEMPTS_MAX);
+    const attempt = { ...result, file, isOffered, lookup: answer?.stdout, order };
+    this.attempts = [...this.attempts, attempt].sort((a, b) => a.order - b.order).slice(-ATTEMPTS_MAX);
     this.#submission = dock.editor.sender.shown;
     this.isOlderThanTest = false;
     if (this.nextHint(player.hint) !== player.hint) player.hint = 0;
