@@ -47,6 +47,27 @@ def test_a_lab_announces_results_once_and_offers_why(visit: Visit) -> None:
     assert zoom_problems(page) == []
 
 
+def test_the_page_and_a_modal_dialog_each_keep_an_ordinary_live_region(visit: Visit) -> None:
+    visitor = visit()
+    page, listener = visitor.page, Listener(visitor.page)
+    visitor.open_lab()
+    page_region = page.locator("body > [aria-live=polite]")
+    expect(page_region).to_have_count(1)
+
+    visitor.from_menu("").get_by_role("button", name="Connect kubectl").click()
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_role("button", name="Download kubeconfig").click()
+    dialog.get_by_text("Manage kubeconfigs (1)").click()
+    dialog.get_by_role("button", name="Revoke").click()
+    listener.hear("Revoked")
+    expect(dialog.locator("[aria-live=polite]")).to_have_count(1)
+    expect(page_region).to_have_count(1)
+
+    page.keyboard.press("Escape")
+    press(page, "Play")
+    listener.hear("The lab is running")
+
+
 def test_a_lessons_step_is_read_from_its_start_and_its_answer_shows_in_forced_colors(
     visit: Visit,
 ) -> None:

@@ -1,4 +1,4 @@
-"""A page has one live region, which is the announcer's."""
+"""Only the announcer adds live regions."""
 
 import re
 

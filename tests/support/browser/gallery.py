@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from playwright.sync_api import Browser, Page, ViewportSize
 
 from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.listener import record_announcements
 
 SCREENS: dict[str, ViewportSize] = {
     "phone": {"width": 390, "height": 664},
@@ -21,6 +22,7 @@ def open_gallery_page(browser: Browser, url: str, screen: str, errors: set[str])
     )
     page.set_default_timeout(WAIT_MAX_S * 1000)
     page.on("pageerror", lambda error: errors.add(error.stack or error.message))
+    record_announcements(page)
     page.goto(url)
     page.get_by_role("heading", name="PowerButton").wait_for()
     return page

@@ -2,26 +2,32 @@
 
 from playwright.sync_api import Page
 
-RECORD = """{
+RECORD = """if (window === top && !window.heard) {
   window.heard = [];
-  const attach = Element.prototype.attachShadow;
-  Element.prototype.attachShadow = function (options) {
-    const root = attach.call(this, options);
-    if (this.id === "announcer")
-      new MutationObserver((changes) => {
-        for (const line of changes.flatMap(({ addedNodes }) => [...addedNodes]))
-          if (line.parentElement?.ariaLive) heard.push([performance.now(), line.textContent]);
-      }).observe(root, { childList: true, subtree: true });
-    return root;
-  };
+  new MutationObserver((changes) => {
+    for (const { target, addedNodes } of changes)
+      if (target.ariaLive === "polite")
+        for (const line of addedNodes) {
+          heard.push([performance.now(), line.textContent]);
+          line.remove();
+        }
+  }).observe(document, { childList: true, subtree: true });
 }"""
+
+
+def record_announcements(page: Page) -> None:
+    """Move each announcement to a list, from the next page that loads.
+
+    An announcement repeats the page's text for a while, so a search by text would sometimes find two elements.
+    """
+    page.context.add_init_script(RECORD)
 
 
 class Listener:
     def __init__(self, page: Page) -> None:
         """Start with the next page that loads."""
         self.page = page
-        page.add_init_script(RECORD)
+        record_announcements(page)
 
     def take(self) -> list[tuple[float, str]]:
         """Return the new announcements, each with its time in milliseconds."""

@@ -16,6 +16,7 @@ from playwright.sync_api import ConsoleMessage, Locator, Page, expect
 
 from tests.support.browser.evidence import TabLog, tab_logs
 from tests.support.browser.limits import WAIT_MAX_S
+from tests.support.browser.listener import record_announcements
 from tests.support.server.running import Site
 
 LAB_CONTROL = Path(__file__).with_name("lab_control.js")
@@ -73,6 +74,7 @@ class Visitor:
         tab_logs.append(TabLog(page))
         page.context.set_default_timeout(WAIT_MAX_S * 1000)
         page.add_init_script(path=LAB_CONTROL)
+        record_announcements(page)
         page.on("pageerror", lambda error: self.errors.append(f"page: {error}"))
         page.on("console", self._on_console)
 

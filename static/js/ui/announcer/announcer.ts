@@ -1,4 +1,4 @@
-// The page's only live region. It speaks the new sentences of each `data-announce` element, and the messages from `announce`.
+// The page's only source of speech. It speaks the new sentences of each `data-announce` element, and the messages from `announce`.
 
 import type { Message } from "../../core/announce.ts";
 import { Queue } from "./queue.ts";
@@ -13,19 +13,25 @@ const ACTION_KEYS = /^(Enter| |Escape|Home|End|Arrow\w+|Page\w+)$/;
 /** A part includes the parts inside it, except for buttons. */
 const PARTS = "[data-announce]:not([data-announce] *), button[data-announce]";
 
+/** Some screen readers miss a live region that's in a shadow root, and lose one that moves. */
+function addLiveRegion(parent: Element): void {
+  const live = Object.assign(document.createElement("div"), { className: "announcer unseen" });
+  live.setAttribute("aria-live", "polite");
+  parent.append(live);
+}
+
 export function startAnnouncer(): void {
   const queue = new Queue((part) => part instanceof HTMLButtonElement);
-  const host = Object.assign(document.createElement("div"), { id: "announcer", className: "unseen" });
-  const live = document.createElement("div");
   let timer = 0;
 
   function update(): void {
     timer = 0;
-    // Everything outside a modal dialog is inert. A screen reader needs a moment to notice the move.
+    // Everything outside a modal dialog is inert, so each one gets its own region.
     const parent = [...document.querySelectorAll("dialog:modal")].at(-1) ?? document.body;
-    if (host.parentNode !== parent) {
-      live.replaceChildren();
-      parent.append(host);
+    const live = parent.querySelector(":scope > .announcer");
+    if (!live) {
+      addLiveRegion(parent);
+      // A screen reader needs a moment to notice it.
       return schedule();
     }
     // A hidden panel's news waits until it's opened.
@@ -44,9 +50,6 @@ export function startAnnouncer(): void {
     timer ||= setTimeout(update, BATCH_MS);
   }
 
-  live.setAttribute("aria-live", "polite");
-  // The shadow root keeps this copy of the text apart from the page's own.
-  host.attachShadow({ mode: "closed" }).append(live);
   new MutationObserver(schedule).observe(document.body, {
     subtree: true,
     childList: true,
