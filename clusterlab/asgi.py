@@ -19,10 +19,11 @@ django.setup(set_prefix=False)
 
 from django.conf import settings  # noqa: E402  (Django must be set up first.)
 from django.db import connections  # noqa: E402
-from django.urls import path, re_path  # noqa: E402
+from django.urls import re_path  # noqa: E402
 
 from clusterlab.classroom.screens.consumer import ClassConsumer  # noqa: E402
 from clusterlab.content.lessons import registry  # noqa: E402
+from clusterlab.exam_rules import IN_VIEW, OPEN  # noqa: E402
 from clusterlab.kubeapi.app import KubernetesApi  # noqa: E402
 from clusterlab.labs import traffic  # noqa: E402
 from clusterlab.labs.body_limit import limit_body_size  # noqa: E402
@@ -51,18 +52,16 @@ async def reject_unknown_path(scope: Any, receive: Any, send: Any) -> None:
     await send({"type": "websocket.close"})
 
 
+sockets = [
+    IN_VIEW.path("ws/lab/<str:lab_id>", LabConsumer.as_asgi()),
+    OPEN.path("ws/class/<str:room_id>", ClassConsumer.as_asgi()),
+]
 django_application = PooledHandler()
 site = ProtocolTypeRouter(
     {
         "http": StaticFilesMiddleware(limit_body_size(limit_concurrency(django_application))),
         "websocket": AllowedHostsOriginValidator(
-            URLRouter(
-                [
-                    path("ws/lab/<str:lab_id>", LabConsumer.as_asgi()),
-                    path("ws/class/<str:room_id>", ClassConsumer.as_asgi()),
-                    re_path("", reject_unknown_path),
-                ]
-            )
+            URLRouter([*sockets, re_path("", reject_unknown_path)])
         ),
     }
 )

@@ -13,6 +13,7 @@ class CoursesConfig(AppConfig):
         from clusterlab.courses import live_classes  # noqa: F401
         from clusterlab.courses.assignments import (
             attempt_hooks,  # noqa: F401
+            exam_lock,  # noqa: F401
             kept_labs,  # noqa: F401
             withheld_solutions,  # noqa: F401
         )

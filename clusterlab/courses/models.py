@@ -251,6 +251,8 @@ class Assignment(models.Model):
     """Students who joined by link can't start the exam until an instructor admits them."""
     is_single_device = models.BooleanField(default=False, db_default=False)
     """A student's exam is only open in one browser at a time."""
+    closes_lessons = models.BooleanField(default=False, db_default=False)
+    """While a student takes the exam, they can't open lessons or use their other labs."""
     is_released = models.BooleanField(default=False)
     """Whether students can review an exam's tasks, checks and solutions. Until then, they only see their score."""
     category = models.CharField(max_length=10, default="", db_default="", blank=True)

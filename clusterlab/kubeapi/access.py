@@ -15,6 +15,7 @@ from django.utils.crypto import constant_time_compare
 
 from clusterlab.accounts.models import ApiKey, hash_token
 from clusterlab.labs import limits
+from clusterlab.labs.closed_labs import find_closed
 from clusterlab.runtime.failover import ownership
 from clusterlab.runtime.models import Link
 from clusterlab.runtime.storage import retention
@@ -32,6 +33,8 @@ class Access(NamedTuple):
     can_write: bool
     is_stopped: bool
     """The lab crashed, and its owner has to restart it."""
+    is_closed: bool = False
+    """The lab's owner is taking an exam that closes it."""
 
 
 def allows_plain_http(host: str) -> bool:
@@ -59,7 +62,8 @@ def find_access(token: str) -> Access | None:
         _record_use(key)
     link = key.link
     is_stopped = ownership.stop_reason(link.lab) is not None
-    return Access(key.name, link.lab_id, link.actor, link.role != Link.VIEWER, is_stopped)
+    can_write, is_closed = link.role != Link.VIEWER, bool(find_closed([link.lab_id]))
+    return Access(key.name, link.lab_id, link.actor, can_write, is_stopped, is_closed)
 
 
 def _record_use(key: ApiKey) -> None:

@@ -17,7 +17,13 @@ from clusterlab.kubeapi.attendance import ASLEEP, Attendance
 from clusterlab.kubeapi.bodies import Body
 from clusterlab.kubeapi.body_decoder import BodyDecoder
 from clusterlab.kubeapi.connection import Connection
-from clusterlab.kubeapi.errors import ApiError, bad_request, invalid_key, unavailable
+from clusterlab.kubeapi.errors import (
+    ApiError,
+    bad_request,
+    closed_by_exam,
+    invalid_key,
+    unavailable,
+)
 from clusterlab.kubeapi.exec_socket import serve_socket
 from clusterlab.kubeapi.host_client import HostClient
 from clusterlab.kubeapi.openapi import serve_openapi
@@ -109,6 +115,8 @@ class KubernetesApi:
         if access is None:
             raise invalid_key()
         self._limit_rate(access.key)
+        if access.is_closed:
+            raise closed_by_exam()
         if access.is_stopped:
             raise unavailable(STOPPED)
         return Connection(access, self._hosts, self._streams, self._attendance)

@@ -46,3 +46,8 @@ def invalid_key() -> ApiError:
         "this kubeconfig was revoked or its lab was deleted. Choose Connect kubectl in your lab to "
         "get a new one.",
     )
+
+
+def closed_by_exam() -> ApiError:
+    """Return the error for a lab that an exam has closed."""
+    return unavailable("this lab is closed while its owner takes an exam.")

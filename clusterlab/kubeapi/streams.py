@@ -1,4 +1,4 @@
-"""Open streams: limits their number, and ends them when their key is revoked or moves to another lab."""
+"""Open streams: limits their number, and ends them when their key is revoked or moves, or their lab is closed."""
 
 import asyncio
 import logging
@@ -10,7 +10,8 @@ from django.db import DatabaseError
 
 from clusterlab.kubeapi import limits
 from clusterlab.kubeapi.access import Access, current_labs
-from clusterlab.kubeapi.errors import ApiError, invalid_key
+from clusterlab.kubeapi.errors import ApiError, closed_by_exam, invalid_key
+from clusterlab.labs.closed_labs import find_closed
 from clusterlab.labs.threads import in_thread
 from clusterlab.runtime.limits import API_LAB_STREAMS_MAX
 
@@ -56,11 +57,16 @@ class Streams:
             streams = dict(self._open)
             try:
                 labs = await in_thread(current_labs)({each.key for each in streams.values()})
+                closed = await in_thread(find_closed)(set(labs.values()))
             except DatabaseError as problem:
                 log.warning("Could not check the keys of open streams: %s", problem)
                 continue
             for ended, access in streams.items():
-                if labs.get(access.key) != access.lab and not ended.done():
+                if ended.done():
+                    continue
+                if access.lab in closed:
+                    ended.set_result(closed_by_exam())
+                elif labs.get(access.key) != access.lab:
                     ended.set_result(
                         ApiError(410, "Expired", MOVED) if access.key in labs else invalid_key()
                     )

@@ -24,8 +24,10 @@ from clusterlab import clock
 from clusterlab.labs import limits, traffic
 from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import ACK_TIMEOUT, BACKEND_UNAVAILABLE, MOVED, NOT_FOUND
+from clusterlab.labs.closed_labs import CLOSED_BY_EXAM, find_closed
 from clusterlab.labs.example_downloads import attach_downloads
 from clusterlab.labs.hub import LabFeed, get_hub
+from clusterlab.labs.link_checks import build_farewell
 from clusterlab.labs.protected_frames import without_causes
 from clusterlab.labs.protocol import (
     build_host_message,
@@ -50,8 +52,10 @@ RESUME_PERIOD_S = 0.5
 
 @in_thread
 def find_link(lab: str, secret: str) -> Link | None:
-    """Return the link that opens a lab, if the secret is right."""
+    """Return the link that opens a lab, if the secret is right. Raise Refused if the lab is closed."""
     link = Link.find(lab, secret, is_socket=True)
+    if link is not None and find_closed([link.lab_id]):
+        raise Refused(CLOSED_BY_EXAM)
     # Record one visit per day, not per socket. SQLite has a single writer, and a whole class reconnects together.
     if link is not None and link.lab.visited_on < timezone.localdate():
         # A busy database must not lock a visitor out. The next visit will be recorded instead.
@@ -118,6 +122,10 @@ class LabConsumer(SequentialConsumer):
                 if link and link.role == Link.OWNER
                 else (False, False)
             )
+        except Refused as refused:
+            await self.tell(build_farewell(refused.reason))
+            await self.close(NOT_FOUND)
+            return
         except DatabaseError as problem:
             log.warning("Closing a lab socket because the database is unavailable: %s", problem)
             await self.close(BACKEND_UNAVAILABLE)

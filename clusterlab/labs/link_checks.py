@@ -1,4 +1,4 @@
-"""Link checks for open lab sockets. A socket closes when its link is replaced or deleted, and follows its role."""
+"""Link checks for lab sockets. One closes when its link is replaced or deleted or its lab is closed, and follows its role."""
 
 import asyncio
 import contextlib
@@ -11,9 +11,11 @@ from django.db import DatabaseError, InterfaceError
 
 from clusterlab.labs import limits
 from clusterlab.labs.close_codes import NOT_FOUND
+from clusterlab.labs.closed_labs import CLOSED_BY_EXAM, find_closed
 from clusterlab.labs.threads import Batcher, in_thread
 from clusterlab.labs.wire import OutgoingMessage, text_message
 from clusterlab.runtime.models import Link
+from simulation.kernel.reasons import Reason, Refused
 
 log = logging.getLogger(__name__)
 
@@ -21,6 +23,7 @@ log = logging.getLogger(__name__)
 class LinkedSocket(Protocol):
     """A socket that was opened with a link."""
 
+    lab: str
     secret: str
     role: str
 
@@ -42,8 +45,8 @@ class LinkChecker:
         try:
             async with asyncio.timeout(limits.LINK_CHECK_WAIT_S):
                 await self._batches.add(socket)
-        except Link.DoesNotExist:
-            await _close(socket)
+        except (Link.DoesNotExist, Refused) as problem:
+            await _close(socket, problem)
         except (TimeoutError, DatabaseError, InterfaceError):
             pass
 
@@ -63,20 +66,33 @@ async def _check_all(sockets: list[LinkedSocket]) -> None:
     problems = await in_thread(_refresh_roles)(sockets) if sockets else []
     for socket, problem in zip(sockets, problems, strict=True):
         if problem is not None:
-            await _close(socket)
+            await _close(socket, problem)
 
 
 def _refresh_roles(sockets: list[LinkedSocket]) -> list[Exception | None]:
-    """Give each socket its link's current role, and return an error for each one whose link is gone."""
+    """Give each socket its link's current role, and return an error for each one whose link is gone or whose lab is closed."""
     links = Link.objects.filter(secret__in={each.secret for each in sockets})
     roles = dict(links.values_list("secret", "role"))
     for each in sockets:
         each.role = roles.get(each.secret, each.role)
-    return [None if each.secret in roles else Link.DoesNotExist() for each in sockets]
+    closed = find_closed({each.lab for each in sockets})
+
+    def find_problem(socket: LinkedSocket) -> Exception | None:
+        if socket.secret not in roles:
+            return Link.DoesNotExist()
+        return Refused(CLOSED_BY_EXAM) if socket.lab in closed else None
+
+    return [find_problem(each) for each in sockets]
 
 
-async def _close(socket: LinkedSocket) -> None:
+async def _close(socket: LinkedSocket, problem: Exception) -> None:
+    farewell = build_farewell(problem.reason if isinstance(problem, Refused) else None)
     with contextlib.suppress(Disconnected):
-        await socket.tell(text_message({"t": "gone"}))
+        await socket.tell(farewell)
     with contextlib.suppress(Disconnected):
         await socket.hang_up(NOT_FOUND)
+
+
+def build_farewell(reason: Reason | None) -> OutgoingMessage:
+    """Return the message that tells a page not to reconnect. Without a reason, the lab no longer exists."""
+    return text_message({"t": "gone", "reason": reason} if reason else {"t": "gone"})

@@ -30,6 +30,8 @@ class Assigned(Protocol):
     """How many checks the student can ask for, or 0 for no limit."""
     hides_results: bool
     """Whether the student only gets their score, because the instructor hasn't released the results."""
+    closes_lessons: bool
+    """Whether it's an exam that closes lessons, and the student's other labs."""
 
     def may_open(self, request: HttpRequest) -> bool:
         """Return whether this browser is signed in as the student."""

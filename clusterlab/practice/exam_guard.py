@@ -1,4 +1,4 @@
-"""Middleware that closes free play, other tasks, On call, results, notes, reviews, replays, chaos tests and kubeconfigs during an exam."""
+"""Middleware that enforces each route's exam rule, and the rules that depend on lessons and attempts."""
 
 from collections.abc import Callable
 
@@ -9,30 +9,18 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext
 
 from clusterlab.accounts import visitors
+from clusterlab.exam_rules import CLOSED, CLOSED_POST, ExamRule, rule_of
 from clusterlab.kubeapi.views import error
 from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.client_json import decode_json
+from clusterlab.labs.closed_labs import CLOSED_BY_EXAM
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge
 from clusterlab.lessons.runs.actions import Action
-from clusterlab.practice import attempts
+from clusterlab.practice import attempts, coursework
 from clusterlab.practice.catalog_views import resume_exam_page
-from clusterlab.practice.models import EXAM
+from clusterlab.practice.models import EXAM, Attempt
 from simulation.kernel.reasons import Refused
-
-OPENS_LAB = ("landing", "latest-lab", "start-over", "what-if")
-"""The names of the routes that open a free lab when they get a POST."""
-KUBECONFIG, LESSON_ACTION = "kubeconfig", "lesson-act"
-TRACES = ("trace", "why", "rematch")
-"""These replay a lab's history to explain it."""
-TASK, RESULTS, NOTES = "attempt-task", "attempt-results", "notes"
-REVIEW_ANSWER = "review-answer"
-CLOSED_PAGES = ("lab", "lesson-recording", "review")
-CHAOS_TEST = ("chaos-test", "chaos-recording")
-ON_CALL_PAGES = ("on-call", "shared-alert", "investigation")
-ON_CALL_REQUESTS = ("investigation-act", "investigation-replay")
-REPLAYS = ("replays", "replay-share", "replay-try", "lab-replay", "class-replay")
-"""Titles and captions can hold notes. The player is public, so its own view closes drafts."""
 
 
 class ExamGuard:
@@ -47,21 +35,20 @@ class ExamGuard:
 
     def process_view(self, request: HttpRequest, *view: object) -> HttpResponse | None:
         """Return a refusal in the format that the route's caller expects, or None to run the view."""
-        route = request.resolver_match.url_name
-        if not _is_closed(request, route):
+        # The last pattern that Django tried is the one that matched.
+        rule = rule_of(request.resolver_match.tried[-1][-1]) or CLOSED
+        is_closed = rule.closes(request)
+        if not (is_closed or rule.is_lesson):
             return None
         exam = attempts.running_exam(visitors.get_person(request))
         if exam is None:
             return None
-        if route == LESSON_ACTION:
-            return JsonResponse({"refused": {"key": "exam-running", "params": {}}}, status=409)
-        if route == KUBECONFIG:
-            text = gettext("You can’t create a kubeconfig during an exam. Submit the exam first.")
-            return error(text, 409)
-        if text := _describe_closed(route):
-            return JsonResponse({"error": text}, status=409)
-        if route in CHAOS_TEST:
-            return error(gettext("The chaos test isn’t available during an exam."), 409)
+        assigned = coursework.hooks.find(exam)
+        closes_lessons = bool(assigned and assigned.closes_lessons)
+        if not (is_closed or closes_lessons):
+            return None
+        if rule.refuse:
+            return rule.refuse(closes_lessons)
         return disable_caching(resume_exam_page(request, exam, 409))
 
     def process_exception(self, request: HttpRequest, problem: Exception) -> HttpResponse | None:
@@ -83,43 +70,51 @@ def refuse_challenge(run: Run, **_: object) -> None:
         raise Refused("exam-running")
 
 
-def _describe_closed(route: str) -> str:
-    """Return the error for a route whose caller shows one, or ""."""
-    if route in TRACES:
-        return str(gettext("Traces aren’t available during an exam."))
-    if route in ON_CALL_REQUESTS:
-        return str(gettext("On call isn’t available during an exam."))
-    if route == REVIEW_ANSWER:
-        return str(gettext("Reviews aren’t available during an exam."))
-    return gettext("Your notes aren’t available during an exam.") if route == NOTES else ""
-
-
 def _is_in_challenge(request: HttpRequest) -> bool:
     person, name = visitors.get_person(request), request.resolver_match.kwargs["name"]
-    return person is not None and person.runs.filter(lesson=name, phase="challenge").exists()
+    if person is None or request.method == "POST":
+        return False
+    return bool(person.runs.filter(lesson=name, phase="challenge").exists())
 
 
-def _is_attempt_page_closed(request: HttpRequest, route: str) -> bool:
-    """Leave it to the view to refuse a stranger, to redirect, or to show the exam itself."""
-    person, params = visitors.get_person(request), request.resolver_match.kwargs
-    if route == RESULTS:
-        return attempts.own_attempt(person, params["attempt_id"]) is not None
-    attempt = attempts.own_attempt(person, params["id"])
+def _asks_for_free_play(request: HttpRequest) -> bool:
+    try:
+        return request.method == "POST" and decode_json(request.body, Action).do == "free"
+    except msgspec.DecodeError:
+        return False
+
+
+def _refuse_action(closes_lessons: bool) -> HttpResponse:
+    key = CLOSED_BY_EXAM if closes_lessons else "exam-running"
+    return JsonResponse({"refused": {"key": key, "params": {}}}, status=409)
+
+
+def _find_shown_attempt(request: HttpRequest, parameter: str) -> Attempt | None:
+    """Leave it to the view to refuse a stranger or a POST."""
+    if request.method == "POST":
+        return None
+    id = request.resolver_match.kwargs[parameter]
+    return attempts.own_attempt(visitors.get_person(request), id)
+
+
+def _is_other_task(request: HttpRequest) -> bool:
+    """The view shows the exam itself, and redirects from a finished attempt."""
+    attempt = _find_shown_attempt(request, "id")
     return attempt is not None and attempt.mode != EXAM and not attempt.finished_at
 
 
-def _is_closed(request: HttpRequest, route: str) -> bool:
-    if route in (TASK, RESULTS):
-        return request.method != "POST" and _is_attempt_page_closed(request, route)
-    if route in (*CHAOS_TEST, *TRACES, *REPLAYS, *ON_CALL_PAGES, *ON_CALL_REQUESTS, NOTES):
-        return True
-    if request.method != "POST":
-        return _is_in_challenge(request) if route == "lesson" else route in CLOSED_PAGES
-    if route == "lesson-start":
-        return "challenge" in request.POST
-    if route != LESSON_ACTION:
-        return route in (*OPENS_LAB, KUBECONFIG, REVIEW_ANSWER)
-    try:
-        return bool(decode_json(request.body, Action).do == "free")
-    except msgspec.DecodeError:
-        return False
+LESSON_PAGE = ExamRule(_is_in_challenge, is_lesson=True)
+LESSON_START = ExamRule(lambda request: "challenge" in request.POST, is_lesson=True)
+LESSON_ACTION = ExamRule(_asks_for_free_play, is_lesson=True, refuse=_refuse_action)
+TASK = ExamRule(_is_other_task)
+RESULTS = ExamRule(lambda request: _find_shown_attempt(request, "attempt_id") is not None)
+CHAOS_TEST = ExamRule(
+    CLOSED.closes,
+    refuse=lambda _: error(gettext("The chaos test isn’t available during an exam."), 409),
+)
+KUBECONFIG = ExamRule(
+    CLOSED_POST.closes,
+    refuse=lambda _: error(
+        gettext("You can’t create a kubeconfig during an exam. Submit the exam first."), 409
+    ),
+)

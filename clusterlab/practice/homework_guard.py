@@ -8,11 +8,13 @@ from django.shortcuts import render
 from clusterlab.content.tasks.survival import rules_of
 from clusterlab.labs.caching import disable_caching
 from clusterlab.practice.actions import Refusal, require_unprotected
-from clusterlab.practice.exam_guard import CHAOS_TEST, TRACES
 from clusterlab.practice.models import AttemptTask
 from clusterlab.runtime.models import ID_PATTERN, Link
 
 FREE_LAB_ROUTES = ("lab", "what-if")
+CHAOS_TEST = ("chaos-test", "chaos-recording")
+TRACES = ("trace", "why", "rematch")
+"""These replay a lab's history to explain it."""
 
 
 def _opens_task(secret: str) -> bool:

@@ -308,6 +308,7 @@ WEB: dict[str, str] = {
     "not-allowed": "You don’t have permission to do that in this class",
     "nothing-due": "There are no upcoming events, so nothing will happen until you make a change",
     "time-is-up": "Time’s up, so this command didn’t run",
+    "exam-closes-lab": "This lab is closed during the exam; reload the page after the exam is submitted",
     "exam-no-trace": "The request command isn’t available during an exam; use curl instead",
     "exam-running": "Free play and challenges aren’t available during an exam; submit the exam first",
     "exam-terminal-only": "During an exam, you can use only the terminal and the editor",

@@ -29,6 +29,7 @@ class AssignedWork:
         self.limit_s += 60 * work.added_minutes
         self.checks_max = assignment.checks_max
         self.hides_results = is_exam and not assignment.is_released
+        self.closes_lessons = assignment.closes_lessons
 
     def may_open(self, request: HttpRequest) -> bool:
         """Return whether this browser is signed in as the student."""

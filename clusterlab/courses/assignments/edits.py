@@ -19,6 +19,7 @@ LOGGED_FIELDS = {
     "room_code": change_log.ROOM_CODE,
     "is_roster_only": change_log.ROSTER_ONLY,
     "is_single_device": change_log.SINGLE_DEVICE,
+    "closes_lessons": change_log.CLOSES_LESSONS,
 }
 
 

@@ -27,8 +27,8 @@ from clusterlab.lessons import solutions
 from clusterlab.practice.selection import pick_exam
 
 DEFAULT_TIMES = {"opens": time(0, 0), "due": time(23, 59)}
-KEPT_IF_OMITTED = ("category", "checks_max")
-"""Programs written for an earlier release don't send these fields. Add every new field that isn't a checkbox."""
+KEPT_IF_OMITTED = ("category", "checks_max", "closes_lessons")
+"""Programs written for an earlier release don't send these fields. Add every new field, and give a checkbox a hidden twin."""
 
 
 def has_started(assignment: Assignment) -> bool:

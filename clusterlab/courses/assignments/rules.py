@@ -15,6 +15,7 @@ DEFAULT_RULES: dict[str, dict[str, object]] = {
         "room_code": "",
         "is_roster_only": True,
         "is_single_device": True,
+        "closes_lessons": True,
     },
 }
 """The Assignment fields that apply to each kind. The model's own defaults turn every rule off."""
@@ -66,6 +67,13 @@ def form_fields() -> dict[str, forms.Field]:
         "is_single_device": forms.BooleanField(
             label=gettext("One device at a time"),
             help_text=gettext("Students can switch devices, and you see when they do."),
+            required=False,
+        ),
+        "closes_lessons": forms.BooleanField(
+            label=gettext("Close lessons"),
+            help_text=gettext(
+                "While a student takes the exam, they can’t open lessons or use labs in other tabs."
+            ),
             required=False,
         ),
     }

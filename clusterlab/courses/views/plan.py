@@ -75,6 +75,7 @@ def add_sample_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
     added = list(sample.build(course, form.cleaned_data["start"], class_time))
     for each in added:
         rules.set_purpose(each, form.cleaned_data["purpose"])
+        each.closes_lessons &= form.cleaned_data["closes_lessons"]
     with transaction.atomic():
         course.refresh_from_db(from_queryset=Course.objects.select_for_update())
         existing = course.assignments.count()

@@ -52,6 +52,7 @@ type LabMessage =
   | { t: "hello"; role?: string }
   | { t: "moved"; to: string }
   | { t: "trouble"; reason: Reason }
+  | { t: "gone"; reason?: Reason }
   | { t: "held"; ids: string[]; reason: Reason }
   | { t: "applied" | "refused"; id: string; reason?: Reason }
   | { t: "answer"; id: string; body: unknown }
@@ -292,6 +293,9 @@ export class Lab {
       case "moved":
         this.#socket.stop();
         return this.options.moved(message.to);
+      case "gone":
+        store.closedFor = message.reason ?? null;
+        return;
       case "trouble":
         store.trouble = message.reason;
         return;

@@ -49,6 +49,8 @@ export class Store {
   @tracked accessor connection: Connection = "connecting";
   /** Why the lab has stopped. */
   @tracked accessor trouble: Reason | null = null;
+  /** Why a lab that still exists has hung up for good. */
+  @tracked accessor closedFor: Reason | null = null;
   /** Whether a running lab has gone silent although the connection is open. */
   @tracked accessor isUnheard = false;
   @tracked accessor loaded = false;

@@ -10,7 +10,7 @@ import { report } from "./tools.tsx";
 
 function labProblem(lab: Lab): string {
   const { store } = lab;
-  if (store.connection === "gone") return because({ key: "lab-gone" });
+  if (store.connection === "gone") return because(store.closedFor ?? { key: "lab-gone" });
   if (store.trouble) return because(store.trouble);
   if (store.connection === "lost" || (store.isUnheard && !navigator.onLine)) {
     const held =
@@ -50,7 +50,7 @@ export function Banner({ lab, message, whenGone }: Props): VNode {
     <p id="banner" data-announce hidden={!problem && !message}>
       {problem || message}
       {store.connection === "gone"
-        ? whenGone
+        ? !store.closedFor && whenGone
         : mayResume && (
             <Button onClick={() => lab.order({ restart: true }).catch(report)}>
               {t("Resume from the last checkpoint")}

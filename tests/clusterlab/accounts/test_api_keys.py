@@ -152,7 +152,8 @@ def test_using_a_key_is_a_visit_and_rarely_writes(django_assert_num_queries: Any
 
     assert Lab.objects.get().visited_on == timezone.localdate()
     assert ApiKey.objects.get().used_at is not None
-    with django_assert_num_queries(1):
+    # One finds the key, and one looks for an exam that closes its lab.
+    with django_assert_num_queries(2):
         access(token)
     assert delete_stale_persons(timezone.now() + timedelta(days=2)) == 0
 

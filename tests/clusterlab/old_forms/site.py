@@ -68,7 +68,7 @@ def _add_assignments(course: Course) -> None:
     for id, kind, values in (
         (LESSON, "lessons", lesson),
         (HOMEWORK, "tasks", graded | {"attempts_max": 2, "checks_max": 2, "category": "quiz"}),
-        (EXAM, "exam", tasks | exam | {"accepts_late": False}),
+        (EXAM, "exam", tasks | exam | {"accepts_late": False, "closes_lessons": True}),
         (DELETED, "exam", tasks | {"is_released": True, "deleted_at": dates.now()}),
     ):
         Assignment.objects.create(id=id, course=course, title="Cloud", kind=kind, **shared | values)

@@ -59,7 +59,8 @@ def test_the_form_has_the_defaults_and_a_request_without_rules_changes_none(kind
 
     assert saved_rules(form) == expected
     assert saved_rules(form_for(kind, form.instance)) == expected
-    assert saved_rules(form_for(kind, form.instance, attempts_max="", checks_max="")) == {}
+    cleared = dict.fromkeys(("attempts_max", "checks_max", "closes_lessons"), "")
+    assert saved_rules(form_for(kind, form.instance, **cleared)) == {}
     assert saved_rules(form_for(kind)) == {}
 
 
