@@ -124,8 +124,6 @@ def _apply_in_step(run: Run, lesson: Lesson, act: Action) -> None:
 def _start_optional_part(run: Run, lesson: Lesson) -> None:
     step = next((each for each in lesson.structure.steps if each.optional), None)
     if step is not None and not run.step:
-        # The learner may be back after the lesson's labs were deleted.
-        run.pins = {name: run.pins[name] for name in run_labs.available_pins(run)}
         progress.enter_part(run, lesson, step)
 
 

@@ -150,7 +150,7 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
     run.waits = has_to_wait(run, lesson)
     if run.waits:
         return
-    run.job = {}
+    job, run.job = run.job, {}
     if run.phase == "after" and step.controls:
         _discard_experiments(run, step)
     phases = step.phases()
@@ -161,6 +161,8 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
             return
     rest = steps[steps.index(step) + 1 :]
     if rest and rest[0].optional == step.optional:
+        if _waits_for_lab(run, rest[0], job):
+            return
         # The pin of a step that was passed over isn't saved yet, but the lab is still exactly there.
         start = steps[0].id if rest[0].start == FIRST else rest[0].start
         if start != step.id or not (
@@ -175,6 +177,18 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
         own_shop.remember_source(run)
     run.step = run.phase = run.stop = ""
     mark_done(run)
+
+
+def _waits_for_lab(run: Run, step: Step, job: dict[str, Any]) -> bool:
+    """Have a worker rebuild the next step's lab if it's lost, unless the run's latest job has failed to."""
+    is_requested = (job.get("kind"), job.get("subject")) == (job_queue.REBUILD, step.id)
+    if not run_labs.is_start_lost(run, step) or (is_requested and "error" in job):
+        return False
+    if is_requested:
+        run.job = job
+    else:
+        job_queue.request(run, job_queue.REBUILD, step.id)
+    return True
 
 
 def mark_done(run: Run) -> None:

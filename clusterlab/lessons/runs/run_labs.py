@@ -30,18 +30,23 @@ WRITTEN_FILE = re.compile(r" > *(\S+)")
 
 
 def prepare_lab(run: Run, lesson: Lesson, step: Step) -> None:
-    """Give a run the lab that a step starts with. Most steps keep the current lab."""
+    """Give a run the lab that a step starts with. Most steps keep the current lab, as does one whose start is lost."""
     if step.start == NEW or run.link is None:
         _open(run, lesson, step.lab or lesson.structure.lab)
     elif step.start == FIRST:
-        first = lesson.structure.steps[0].id
-        if first in run.pins:
-            rewind(run, first)
+        first = lesson.structure.steps[0]
+        if first.id in available_pins(run):
+            rewind(run, first.id)
         else:
             # Labs of one scenario begin alike.
-            _open(run, lesson, lesson.structure.lab)
-    elif step.start:
+            _open(run, lesson, first.lab or lesson.structure.lab)
+    elif step.start and not is_start_lost(run, step):
         rewind(run, step.start)
+
+
+def is_start_lost(run: Run, step: Step) -> bool:
+    """Return whether a step returns to an earlier step's lab, which has expired or which the run never had."""
+    return step.start not in ("", FIRST, NEW) and step.start not in available_pins(run)
 
 
 def preload(lesson: Lesson) -> None:
