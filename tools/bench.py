@@ -322,6 +322,12 @@ def chaos() -> Iterable[Row]:
 
 
 @bench
+def openings() -> Iterable[Row]:
+    """Measure a class that opens the same survival level together."""
+    return bench_chaos.measure_openings(make_row)
+
+
+@bench
 def waits() -> Iterable[Row]:
     """Measure a challenge check and a trace beside heavy jobs."""
     return bench_chaos.measure_waits(make_row)

@@ -23,6 +23,8 @@ LEVELS = {
     "survive-any-node": "kubectl scale deployment web pay --replicas=2",
     "survive-the-lunch-rush": "kubectl scale deployment web cart --replicas=4",
 }
+HEAVIEST_LEVEL = "survive-black-friday"
+LEVEL_LEARNERS = 30
 
 
 class Student:
@@ -109,8 +111,8 @@ def wait_for(visitor: Any, path: str, body: dict[str, str]) -> Any:
     return json.load(gzip.open(response) if response.headers["Content-Encoding"] else response)
 
 
-def time_level_try(house: Any, task: str, line: str) -> float:
-    """Solve a survival level, and return the seconds until its try can start to play."""
+def open_level(house: Any, task: str) -> tuple[Any, Any, str]:
+    """Start a survival level. Return its visitor, a viewer that has the picture, and the path for its moves."""
     from tests.support.server.running import Viewer, Visitor
 
     visitor = Visitor(house.url(""))
@@ -119,13 +121,40 @@ def time_level_try(house: Any, task: str, line: str) -> float:
         time.sleep(0.2)
     viewer = Viewer(house, lab["id"], lab["ws"].partition("k=")[2])
     viewer.until(lambda message: message["t"] == "snapshot")
+    return visitor, viewer, f"{page.removeprefix(visitor.site)}/play"
+
+
+def time_level_try(house: Any, task: str, line: str) -> float:
+    """Solve a survival level, and return the seconds until its try can start to play."""
+    visitor, viewer, path = open_level(house, task)
     type_line(viewer, line, PATIENCE_S)
     began = time.monotonic()
-    assert (
-        wait_for(visitor, f"{page.removeprefix(visitor.site)}/play", {"do": "try"})["outcome"]
-        == "won"
-    )
+    assert wait_for(visitor, path, {"do": "try"})["outcome"] == "won"
     return time.monotonic() - began
+
+
+def measure_openings(row: Callable[..., Row]) -> Iterator[Row]:
+    """Measure the time from starting the heaviest level until its opening can play, alone and then for a class."""
+
+    def time_openings(count: int) -> float:
+        def watch(_: int) -> None:
+            visitor, _viewer, path = open_level(house, HEAVIEST_LEVEL)
+            assert wait_for(visitor, path, {"do": "opening"})["recording"]["frames"]
+
+        began = time.monotonic()
+        list(threads.map(watch, range(count)))
+        return time.monotonic() - began
+
+    with run_server(workers=2) as house, ThreadPoolExecutor(LEVEL_LEARNERS) as threads:
+        house.max_queue = None
+        start_background_workers(house)
+        # This one waits for the workers to start.
+        time_level_try(house, *next(iter(LEVELS.items())))
+        yield row(
+            "The first learner sees the heaviest level's opening", time_openings(1), "s", None
+        )
+        name = f"{LEVEL_LEARNERS} more open that level together: all see its opening"
+        yield row(name, time_openings(LEVEL_LEARNERS), "s", 10)
 
 
 class Learner:

@@ -6,6 +6,12 @@ OUTAGE_JOBS_PER_HOUR = 240
 OUTAGE_RESULT_KEPT_S = 600
 """A result only has to last until its page fetches it."""
 
+OPENING_KEPT_S = 14 * 86_400
+"""How long a survival level's opening is shared. An instructor may try the level a week before the class."""
+
+OPENINGS_KEPT_MAX = 64
+"""Twice what the bundled levels need, in each language, with and without protection. A level with variants has more."""
+
 STORY_SUBJECT_LENGTH_MAX = 400
 """A kind, a namespace and the longest name that an object can have."""
 

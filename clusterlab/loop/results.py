@@ -7,6 +7,7 @@ import msgspec
 from django.http import HttpResponse, JsonResponse
 from django.utils.translation import get_language, gettext, override
 
+from clusterlab import clock
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
 from clusterlab.jobs import queues
 from clusterlab.jobs.models import Job
@@ -55,6 +56,15 @@ def publish(name: str, language: str, compute: Callable[[], Json]) -> None:
             result = {"error": render_sentence(refused.reason, gettext)}
     content = gzip.compress(msgspec.json.encode(result), compresslevel=3)
     keys.connection().set(_key(name), content, ex=limits.OUTAGE_RESULT_KEPT_S)
+
+
+def keep_opening(name: str) -> None:
+    """Keep a published opening for later learners, and drop the oldest ones if there are too many."""
+    redis, index = keys.connection(), _key("openings")
+    pipe = redis.pipeline().zadd(index, {_key(name): clock.time()})
+    pipe.expire(index, limits.OPENING_KEPT_S).expire(_key(name), limits.OPENING_KEPT_S).execute()
+    if oldest := redis.zrange(index, 0, -limits.OPENINGS_KEPT_MAX - 1):
+        redis.pipeline().zrem(index, *oldest).delete(*oldest).execute()
 
 
 def _key(name: str) -> str:

@@ -1,5 +1,6 @@
 """A survival level's stage: plays the opening disaster, judges a try, and tells its story. All of it runs on copies."""
 
+import hashlib
 from typing import Annotated, Literal
 
 import msgspec
@@ -10,7 +11,7 @@ from django.views.decorators.http import require_POST
 
 from clusterlab.content.tasks.level import Disaster, LevelTry
 from clusterlab.jobs.kinds import job
-from clusterlab.jobs.models import INTERACTIVE, Job
+from clusterlab.jobs.models import GRADING, Job
 from clusterlab.labs.client_json import decode_json
 from clusterlab.lessons import solutions
 from clusterlab.loop import limits, results
@@ -20,6 +21,7 @@ from clusterlab.practice.models import AttemptTask, SavedWork
 from clusterlab.practice.snapshots import Cutoff
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
+from simulation.lab.genesis import ENGINE
 from simulation.scenarios.runner import Snapshot
 from simulation.why.story import describe_story
 
@@ -58,9 +60,20 @@ def play(request: HttpRequest, id: str, number: int) -> HttpResponse:
     def enqueue(name: str) -> Job:
         cutoff = msgspec.msgpack.encode(_find_cutoff(lab, move)).hex()
         arguments = name, row.pk, text, cutoff, is_protected, get_language()
-        return work.enqueue(*arguments, id=name, owner=owner)
+        return work.enqueue(*arguments, id=name, owner=owner, priority=-1)
 
-    return results.respond(owner, (work.name, lab, text, is_protected), enqueue)
+    subject = _identify_opening(row) if move.do == "opening" else (lab, text)
+    return results.respond(owner, (work.name, *subject, is_protected), enqueue)
+
+
+def _identify_opening(row: AttemptTask) -> tuple[object, ...]:
+    """Return what an opening depends on, so that everyone who starts from the same lab shares it.
+
+    Each attempt has its own seed and start date. Whatever they change is in the variant or in the checkpoint.
+    """
+    genesis, checkpoint = row.work.start_snapshot
+    variant, undated = row.variant | {"seed": 0}, msgspec.structs.replace(genesis, born_at=0)
+    return ENGINE, variant, undated, hashlib.sha256(checkpoint).hexdigest()
 
 
 def _why_protected(row: AttemptTask) -> str:
@@ -95,16 +108,23 @@ def _find_cutoff(lab: str, move: Move) -> Cutoff | None:
     return Cutoff(lab, min(seq, now.seq), min(at, now.at), [])
 
 
-@job("loop.survival", INTERACTIVE)
+# A move takes seconds, which would hold up lessons on the interactive queue. Heavy jobs can take minutes.
+@job("loop.survival", GRADING)
 def work(name: str, pk: int, move: str, cutoff: str, is_protected: bool, language: str) -> None:
     """Play a move, and save a win."""
     parsed = msgspec.json.decode(move, type=Move)
     end = msgspec.msgpack.decode(bytes.fromhex(cutoff), type=Cutoff | None)
-    results.publish(name, language, lambda: _play(pk, parsed, end, is_protected))
-
-
-def _play(pk: int, move: Move, cutoff: Cutoff | None, is_protected: bool) -> Json:
     saved = SavedWork.objects.filter(task=pk).select_related("task__attempt").first()
+    is_opening = parsed.do == "opening"
+    # Others may be waiting for a deleted attempt's opening. Their next request queues it again.
+    if saved is None and is_opening:
+        return
+    results.publish(name, language, lambda: _play(saved, parsed, end, is_protected))
+    if is_opening:
+        results.keep_opening(name)
+
+
+def _play(saved: SavedWork | None, move: Move, cutoff: Cutoff | None, is_protected: bool) -> Json:
     if saved is None or (cutoff and cutoff.lab != saved.task.link.lab_id):
         raise Refused("why-level-reset")
     row, start = saved.task, saved.start_snapshot

@@ -4,11 +4,17 @@ import gzip
 import json
 import secrets
 
+import msgspec
 import pytest
+from django.test import Client
 
 from clusterlab.courses import dates
 from clusterlab.courses.models import FOR_GRADE
+from clusterlab.jobs import worker
+from clusterlab.jobs.models import GRADING, HEAVY, INTERACTIVE, Job
+from clusterlab.loop import limits, survival
 from clusterlab.practice import selection
+from clusterlab.practice.models import AttemptTask
 from clusterlab.runtime.models import JournalEntry
 from tests.support.server.assignments import Learner
 from tests.support.server.candidate import Candidate, run_jobs
@@ -61,6 +67,67 @@ def test_a_level_opens_with_its_worst_failure_and_leaves_the_lab_alone():
     assert "pay" in " ".join(ask_why(learner, opening)[0]["sentences"])
     assert play(learner, "why", failure="node/worker-9")["steps"] == []
     assert not JournalEntry.objects.exists()
+
+
+def test_learners_who_start_on_different_days_share_one_opening(clock):
+    first = Candidate(task=FIRST).open()
+    opening = play(first, "opening")
+    clock.advance(100_000)
+    second = Candidate(task=FIRST).open()
+
+    shared = [post(each, do="opening", id="reload") for each in (first, second)]
+
+    assert [each.status_code for each in shared] == [200, 200]
+    own = survival._play(second.row.work, survival.Move("1", "opening"), None, False)
+    assert json.loads(gzip.decompress(shared[1].content)) == opening
+    assert json.loads(msgspec.json.encode(own)) == opening
+
+
+def test_an_opening_isnt_shared_across_levels_languages_engines_or_protection(monkeypatch):
+    learner = Candidate(task=FIRST).open()
+    play(learner, "opening")
+
+    assert post(Candidate(task=SECOND).open(), do="opening").status_code == 202
+    korean = Candidate(task=FIRST, client=Client(headers={"accept-language": "ko"})).open()
+    assert post(korean, do="opening").status_code == 202
+    with monkeypatch.context() as patch:
+        patch.setattr(survival, "ENGINE", survival.ENGINE + 1)
+        assert post(learner, do="opening").status_code == 202
+    assert post(learner, do="opening").status_code == 200
+    Learner(purpose=FOR_GRADE, graded_since=dates.now(), items=[FIRST])
+    assert post(learner, do="opening").status_code == 202
+
+
+def test_only_the_latest_openings_are_kept(monkeypatch):
+    monkeypatch.setattr(limits, "OPENINGS_KEPT_MAX", 1)
+    learners = [Candidate(task=task).open() for task in (FIRST, SECOND)]
+
+    for each in learners:
+        play(each, "opening")
+
+    assert [post(each, do="opening").status_code for each in learners] == [202, 200]
+
+
+def test_an_opening_survives_the_deletion_of_the_attempt_that_asked_first():
+    first, second = (Candidate(task=FIRST).open() for _ in range(2))
+    for each in (first, second):
+        post(each, do="opening")
+    assert Job.objects.filter(task=survival.work.name).count() == 1
+
+    AttemptTask.objects.filter(attempt=first.id).delete()
+    run_jobs("tasks")
+
+    assert play(second, "opening")["outcome"] == "lost"
+
+
+def test_a_try_needs_neither_the_lessons_workers_nor_the_chaos_tests():
+    learner = Candidate(task=FIRST).open()
+    worker.pulse({INTERACTIVE, HEAVY})
+
+    post(learner, do="try")
+    run_jobs(GRADING)
+
+    assert post(learner, do="try").status_code == 200
 
 
 def test_a_verdict_is_about_the_pods_that_the_trial_moved():
