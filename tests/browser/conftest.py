@@ -3,11 +3,12 @@
 from collections.abc import Generator, Iterator
 
 import pytest
-from playwright.sync_api import Browser, sync_playwright
+from playwright.sync_api import Browser
 
 from tests.support.browser.browser_site import BrowserSite
-from tests.support.browser.chromium import CHROMIUM_FLAGS
+from tests.support.browser.chromium import launch_chromium
 from tests.support.browser.evidence import save_evidence, tab_logs
+from tests.support.browser.paint import SKIP_PAINTING
 from tests.support.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
 from tools.machine import find_chromium, headless_shell
@@ -60,10 +61,8 @@ def browser() -> Iterator[Browser]:
     binary = headless_shell() or find_chromium()
     if binary is None:
         pytest.skip("Chromium isn't installed")
-    with sync_playwright() as playwright:
-        launched = playwright.chromium.launch(executable_path=binary, args=CHROMIUM_FLAGS)
+    with launch_chromium(binary) as launched:
         yield launched
-        launched.close()
 
 
 @pytest.fixture
@@ -96,6 +95,7 @@ def visit(request: pytest.FixtureRequest, site: Site, browser: Browser) -> Itera
         context.add_init_script(f"""try {{
           if (!localStorage.getItem("clusterlab.beside")) localStorage.setItem("clusterlab.beside", "{panels}");
         }} catch {{}}""")
+        context.add_init_script(SKIP_PAINTING)
         if not (beats or animated):
             context.add_init_script("globalThis.skipsBeats = true")
         visitors.append(Visitor(site, context.new_page()))

@@ -4,14 +4,14 @@ import re
 from collections.abc import Callable, Iterator
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
 from clusterlab.content.lessons.registry import all_lessons
 from tests.support.browser.evidence import TabLog, save_evidence, tab_logs
-from tests.support.browser.gallery import UNPAINTED, open_gallery_page, show
+from tests.support.browser.gallery import open_gallery_page, show
 from tests.support.browser.listener import Listener
-from tests.support.browser.reach import zoom_problems
+from tests.support.browser.reach import ZOOMED, zoom_problems
+from tests.support.browser.visitor import axe_violations
 from tests.support.server.running import ROOT
 from tools.gallery.hard_cases import CASES
 from tools.gallery.server import serve_gallery
@@ -87,7 +87,6 @@ def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
 ) -> None:
     page = open_gallery("laptop", language)
     page.evaluate("theme => (document.documentElement.dataset.theme = theme)", theme)
-    hidden = page.add_style_tag(content=UNPAINTED)
 
     problems = {
         (case, screen): found
@@ -96,7 +95,6 @@ def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
         if (found := page.evaluate("place => gallery.checkCase(...place)", [case, size]))
     }
 
-    hidden.evaluate("style => style.remove()")
     if problems:
         # The screenshot then shows the first problem.
         case, screen = next(iter(problems))
@@ -104,7 +102,7 @@ def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
     assert problems == {}
     for case in ("dead-node", "no-quorum", "broken-rollout", "covered-pay", "uncovered"):
         page.evaluate("place => gallery.showCase(...place)", [case, STAGES["laptop"]])
-        assert Axe().run(page, "#diagram").response["violations"] == []
+        assert axe_violations(page, "#diagram") == []
     page.add_style_tag(content="[data-workload] { max-width: 3em }")
     assert page.evaluate("size => gallery.checkCase('healthy', size)", STAGES["laptop"])
 
@@ -261,9 +259,11 @@ def test_a_recorded_lesson_can_be_used_in_a_zoomed_window(
     open_gallery: OpenGallery, lesson: str, language: str
 ) -> None:
     page = open_gallery("laptop", language)
-    problems = {}
+    problems, sizes = {}, list(ZOOMED)
     for position in positions_of(page, lesson):
         show(page, lesson, position)
-        problems[position] = zoom_problems(page)
+        problems[position] = zoom_problems(page, sizes)
+        # The next screen starts in the window that this one ended in, which saves a layout.
+        sizes.reverse()
 
     assert {position: found for position, found in problems.items() if found} == {}

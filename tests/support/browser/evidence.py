@@ -10,6 +10,7 @@ from typing import Protocol
 from playwright.sync_api import Error, Page, WebSocket
 
 from tests.support.browser.limits import SCREENSHOT_MAX_S
+from tests.support.browser.paint import PAINT
 
 FAILURES = Path(__file__).parents[2] / "browser" / "failures"
 
@@ -35,8 +36,11 @@ class TabLog:
         socket.on("close", lambda _: self._add(f"{kind} closed", socket.url))
 
     def save(self, stem: Path) -> None:
+        timeout = SCREENSHOT_MAX_S * 1000
         try:
-            self.page.screenshot(path=stem.with_suffix(".png"), timeout=SCREENSHOT_MAX_S * 1000)
+            # Unlike the page's `evaluate`, a locator's gives up on a page that hangs.
+            self.page.locator(":root").evaluate(PAINT, timeout=timeout)
+            self.page.screenshot(path=stem.with_suffix(".png"), timeout=timeout)
         except Error as error:
             self._add("no screenshot", error.message)
         with stem.with_suffix(".log").open("w", encoding="utf-8") as log:

@@ -1,19 +1,15 @@
 """Opens the gallery's page, and shows recorded screens in it."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
-
 from playwright.sync_api import Browser, Page, ViewportSize
 
 from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.browser.listener import record_announcements
+from tests.support.browser.paint import SKIP_PAINTING
 
 SCREENS: dict[str, ViewportSize] = {
     "phone": {"width": 390, "height": 664},
     "laptop": {"width": 1366, "height": 650},
 }
-UNPAINTED = "body:not([data-painted]) { opacity: 0 }"
-"""Most checks need the layout, but not the pixels."""
 
 
 def open_gallery_page(browser: Browser, url: str, screen: str, errors: set[str]) -> Page:
@@ -21,21 +17,12 @@ def open_gallery_page(browser: Browser, url: str, screen: str, errors: set[str])
         viewport=SCREENS[screen], has_touch=screen == "phone", reduced_motion="reduce"
     )
     page.set_default_timeout(WAIT_MAX_S * 1000)
+    page.add_init_script(SKIP_PAINTING)
     page.on("pageerror", lambda error: errors.add(error.stack or error.message))
     record_announcements(page)
     page.goto(url)
     page.get_by_role("heading", name="PowerButton").wait_for()
     return page
-
-
-@contextmanager
-def painted(page: Page) -> Iterator[None]:
-    """Undo `UNPAINTED`, for a screenshot or a check of contrast."""
-    page.evaluate("document.body.dataset.painted = ''")
-    try:
-        yield
-    finally:
-        page.evaluate("delete document.body.dataset.painted")
 
 
 def show(page: Page, lesson: str, position: str) -> None:

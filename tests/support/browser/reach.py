@@ -1,5 +1,7 @@
 """Checks that a user can scroll to every control, and that nothing covers it there."""
 
+from collections.abc import Iterable
+
 from playwright.sync_api import Page
 
 from tests.support.browser.visitor import SETTLE
@@ -36,10 +38,10 @@ FIND_PROBLEMS = """(pictureMin) => {
 }"""
 
 
-def zoom_problems(page: Page) -> list[str]:
+def zoom_problems(page: Page, sizes: Iterable[tuple[int, int]] = ZOOMED) -> list[str]:
     """Return what is out of reach, covered or squeezed on the current screen, in each zoomed window."""
     problems = []
-    for width, height in ZOOMED:
+    for width, height in sizes:
         page.set_viewport_size({"width": width, "height": height})
         for _ in range(3):
             page.evaluate("new Promise(requestAnimationFrame)")

@@ -13,12 +13,12 @@ from typing import Any
 import msgspec
 from django.http import HttpRequest, HttpResponse
 from django.urls import path, re_path
-from playwright.sync_api import Error, Page, sync_playwright
+from playwright.sync_api import Error, Page
 
 from clusterlab.content.languages import LANGUAGES
-from tests.support.browser.chromium import CHROMIUM_FLAGS
+from tests.support.browser.chromium import launch_chromium
 from tests.support.browser.evidence import TabLog, create_folder
-from tests.support.browser.gallery import SCREENS, UNPAINTED, open_gallery_page, painted, show
+from tests.support.browser.gallery import SCREENS, open_gallery_page, show
 from tests.support.browser.lesson_pictures import PICTURES
 from tools.gallery.server import serve_gallery
 
@@ -60,8 +60,7 @@ class ScreenChecker:
             problems = [each for name in names for each in self._draw(name, layouts)]
             for check, _, shown_in, layout in pictures:
                 page, in_use = self.pages[layout], [layout]
-                with painted(page):
-                    check(page, partial(show, page, f"{lesson}-in-{shown_in}"))
+                check(page, partial(show, page, f"{lesson}-in-{shown_in}"))
         except (AssertionError, Error) as failure:
             failure.add_note(self._save_screenshots(lesson, in_use))
             raise
@@ -77,17 +76,13 @@ class ScreenChecker:
     def _save_screenshots(self, lesson: str, layouts: list[Layout]) -> str:
         folder = create_folder(lesson)
         for layout in layouts:
-            with painted(self.pages[layout]):
-                TabLog(self.pages[layout]).save(folder / "-".join(layout))
+            TabLog(self.pages[layout]).save(folder / "-".join(layout))
         return f"Screenshots are in {folder}"
 
     def open_pages(self, stack: ExitStack, binary: str, url: str) -> None:
-        playwright = stack.enter_context(sync_playwright())
-        browser = playwright.chromium.launch(executable_path=binary, args=CHROMIUM_FLAGS)
-        stack.callback(browser.close)
+        browser = stack.enter_context(launch_chromium(binary))
         for screen, language in LAYOUTS:
             page = open_gallery_page(browser, f"{url}/{language}/", screen, self.errors)
-            page.add_style_tag(content=UNPAINTED)
             self.pages[screen, language] = page
         assert not self.errors
 

@@ -12,11 +12,12 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import ConsoleMessage, Locator, Page, expect
+from playwright.sync_api import APIResponse, ConsoleMessage, Locator, Page, expect
 
 from tests.support.browser.evidence import TabLog, tab_logs
 from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.browser.listener import record_announcements
+from tests.support.browser.paint import painted
 from tests.support.server.running import Site
 
 LAB_CONTROL = Path(__file__).with_name("lab_control.js")
@@ -34,11 +35,11 @@ WATCH_FOR_TEXT = """([selector, text]) => {
 }"""
 # A popup may have loaded before it got lab_control.js.
 SETTLE = "document.fonts.ready.then(() => globalThis.labControl?.drawn())"
-RUN_AXE = """async () => {
+RUN_AXE = """async (within) => {
   // Text has too little contrast while it fades in.
   const fades = document.getAnimations().filter((each) => each.playState === "running" && each.effect.getComputedTiming().endTime <= 2000);
   await Promise.allSettled(fades.map((each) => each.finished));
-  const { violations } = await axe.run({ resultTypes: ["violations"] });
+  const { violations } = await axe.run(within || document, { resultTypes: ["violations"] });
   return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 160)} ${nodes[0].failureSummary}`);
 }"""
 FREEZE_CLOCKS = """() => {
@@ -52,12 +53,13 @@ FREEZE_CLOCKS = """() => {
 expect.set_options(timeout=WAIT_MAX_S * 1000)
 
 
-def axe_violations(page: Page) -> list[str]:
+def axe_violations(page: Page, within: str = "") -> list[str]:
     """Run axe. It's only added to a page once, because a second run of the same copy is faster."""
     if not page.evaluate("'axe' in window"):
         page.evaluate(Axe().axe_script)
     page.evaluate(SETTLE)
-    return list(page.evaluate(RUN_AXE))
+    with painted(page):
+        return list(page.evaluate(RUN_AXE, within))
 
 
 def parse_clock(text: str) -> int:
@@ -83,8 +85,8 @@ class Visitor:
         if message.type == "error" and "WebSocket" not in text and "net::ERR" not in text:
             self.errors.append(f"console: {text} ({message.location['url']})")
 
-    def submit(self, path: str, **fields: str) -> str:
-        """Submit a form without rendering any page, and return the URL that it redirects to."""
+    def post(self, path: str, **fields: str) -> APIResponse:
+        """Post a form without rendering any page."""
         request, home = self.page.request, self.site.url
         # Any page with a form has the token, and this one is the cheapest.
         page = request.get(f"{home}/join").text()
@@ -92,9 +94,13 @@ class Visitor:
         assert token is not None
         form = {"csrfmiddlewaretoken": token[1], **fields}
         headers = {"Accept-Language": self.page.evaluate("navigator.language")}
-        response = request.post(home + path, form=form, headers=headers, max_redirects=0)
+        return request.post(home + path, form=form, headers=headers, max_redirects=0)
+
+    def submit(self, path: str, **fields: str) -> str:
+        """Post a form, and return the URL that it redirects to."""
+        response = self.post(path, **fields)
         assert response.status == 302, response.text()
-        return home + response.headers["location"]
+        return self.site.url + response.headers["location"]
 
     def submit_sign_in(self) -> None:
         """Sign in like `sign_in_to_teach`, but without rendering any page."""
