@@ -12,10 +12,11 @@ from tests.support.browser.course_pages import (
     LONG_AGO,
     cells,
     check_on_a_phone,
+    create_course,
     follow,
-    import_roster,
     open_assignment,
     press,
+    submit_roster,
 )
 from tests.support.browser.visitor import Visit, Visitor, replace_text
 
@@ -44,13 +45,10 @@ def take_exam(student: Visitor, link: str, line: str, output: str) -> None:
 def test_a_task_from_a_lab_grades_a_right_and_a_wrong_answer_in_an_exam(visit: Visit) -> None:
     instructor = visit(bypass_csp=True)
     page = instructor.page
-    instructor.sign_in_to_teach()
-    follow(page, "Your courses")
-    page.get_by_label("Course title").fill("Operations")
-    press(page, "Create course")
-    course = page.url.removesuffix("/people")
-    first, second, _ = import_roster(instructor)
+    course = create_course(instructor, "Operations")
+    first, second, _ = submit_roster(instructor, course)
 
+    page.goto(f"{course}/people")
     follow(page, "My tasks")
     check_on_a_phone(instructor)
     press(page, "Open a lab")

@@ -30,7 +30,7 @@ def test_shortcut_letters_work_in_korean_input_mode(visit: Visit, site: Site) ->
 
 
 def test_a_hand_out_is_refused_visibly_until_its_goal_has_loaded(visit: Visit, site: Site) -> None:
-    room = Classroom(visit, site, start='[value="demo:default"]')
+    room = Classroom(visit, site, what="demo:default")
     page, held = room.page, list[Route]()
     page.route("**/goals", lambda route: held.append(route))
     room.press("Hand out")

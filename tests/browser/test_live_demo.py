@@ -53,6 +53,17 @@ def check_the_class_follows_the_timeline(lab, screens):
         expect(screen.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
 
 
+def hurry_on(page):
+    """Press the remote and Fast-forward, and return whether the last cue has ended."""
+    if page.locator("#next").all_inner_texts() == ["End rehearsal"]:
+        return True
+    # The remote does nothing while a cue is running, and Fast-forward is only there until it ends.
+    page.keyboard.press("PageDown")
+    skip = page.locator("#prompter button:not([aria-disabled])", has_text="Fast-forward")
+    skip.evaluate_all("all => all.forEach((each) => each.click())")
+    return False
+
+
 def test_an_instructor_returns_to_a_moment_without_a_bookmark_and_then_to_the_branch_they_left(
     visit, site
 ):
@@ -173,11 +184,8 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     expect(page.locator(".cm-content")).to_contain_text("kubectl scale deployment web --replicas=7")
     room.press("Rehearse")
     page.wait_for_url("**/console")
-    # A press while a cue is running does nothing, so the remote can simply be pressed until the last cue.
-    main = page.locator("#next")
-    room.instructor.wait_until(
-        lambda: main.all_inner_texts() == ["End rehearsal"] or page.keyboard.press("PageDown"),
-        main.all_inner_texts,
-    )
+    room.instructor.wait_until(lambda: hurry_on(page), page.locator("#prompter").inner_text)
+    # A click just as the last cue ends asks whether to end the rehearsal.
+    page.keyboard.press("Escape")
     page.get_by_role("tab", name="Lab").click()
     assert ConsoleLab(page).pod_names() == pods

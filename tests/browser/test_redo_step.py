@@ -4,7 +4,15 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.browser_site import update_latest
-from tests.support.browser.course_pages import LESSON, assign, follow, import_roster, press, sign_in
+from tests.support.browser.course_pages import (
+    LESSON,
+    assign,
+    create_course,
+    follow,
+    press,
+    sign_in,
+    submit_roster,
+)
 from tests.support.browser.course_player import CoursePlayer
 from tests.support.browser.visitor import PHONE, Visit
 
@@ -13,12 +21,9 @@ pytestmark = pytest.mark.slow
 
 def test_a_student_redoes_a_graded_step_on_a_phone(visit: Visit) -> None:
     instructor, student = visit(scheme="light", bypass_csp=True), visit(**PHONE)
-    instructor.sign_in_to_teach()
-    follow(instructor.page, "Your courses")
-    instructor.page.get_by_label("Course title").fill("Containers")
-    press(instructor.page, "Create course")
-    link, *_ = import_roster(instructor)
-    follow(instructor.page, "Assignments")
+    course = create_course(instructor, "Containers")
+    link, *_ = submit_roster(instructor, course)
+    instructor.page.goto(f"{course}/assignments")
     instructor.page.get_by_role("link", name="New assignment").first.click()
     assign(instructor.page, "lessons", LESSON, {"Title": "Reading"})
     sign_in(student, link)

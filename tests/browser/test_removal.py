@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.browser.console_lab import ConsoleLab
-from tests.support.browser.course_pages import check_on_a_phone, follow, press
+from tests.support.browser.course_pages import check_on_a_phone, create_course, follow, press
 
 pytestmark = pytest.mark.slow
 
@@ -14,10 +14,7 @@ pytestmark = pytest.mark.slow
 def test_open_screens_switch_to_the_new_links(visit, site):
     instructor = visit(scheme="light", bypass_csp=True)
     people, colleague, student = instructor.page, visit().page, visit().page
-    instructor.sign_in_to_teach()
-    people.goto(f"{site.url}/teach/courses")
-    people.get_by_label("Course title").fill("Operating Systems")
-    press(people, "Create course")
+    people.goto(create_course(instructor, "Operating Systems") + "/people")
     press(people, "Invite a co-instructor")
     colleague.goto(people.get_by_label("Invitation link").input_value())
     colleague.locator("[name=username]").fill("colleague")

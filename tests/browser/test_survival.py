@@ -126,10 +126,9 @@ def test_a_phone_has_room_for_three_zones_and_the_scale_buttons(visit: Visit):
 
 def test_homework_has_a_checklist_and_the_chaos_test(visit: Visit) -> None:
     instructor, visitor = visit(bypass_csp=True), visit(bypass_csp=True)
-    instructor.submit_sign_in()
-    instructor.page.goto(instructor.submit("/teach/courses", title="Survival", time_zone="UTC"))
-    link, *_ = course_pages.import_roster(instructor)
-    instructor.page.goto(re.sub(r"/people.*", "/assignments/new", instructor.page.url))
+    course = course_pages.create_course(instructor, "Survival")
+    link, *_ = course_pages.submit_roster(instructor, course)
+    instructor.page.goto(f"{course}/assignments/new")
     instructor.page.locator("[name=kind][value=tasks]").check()
     instructor.page.locator("[name=purpose][value=practice]").check()
     course_pages.assign(instructor.page, "tasks", "survive-any-node", {"Title": "Week 1"})

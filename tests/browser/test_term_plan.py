@@ -1,9 +1,17 @@
 """An instructor sets up a term, and recovers from mistakes."""
 
+from urllib.parse import urlsplit
+
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.browser.course_pages import check_on_a_phone, follow, press
+from tests.support.browser.course_pages import (
+    check_on_a_phone,
+    create_course,
+    follow,
+    press,
+    submit_roster,
+)
 from tests.support.browser.visitor import Visit
 
 pytestmark = pytest.mark.slow
@@ -25,14 +33,10 @@ def check_practice_or_graded(page: Page) -> None:
     expect(protection).to_be_hidden()
 
 
-def test_plan_a_term_and_undo_mistakes(visit, site):
+def test_plan_a_term_and_undo_mistakes(visit):
     instructor = visit(scheme="light", bypass_csp=True)
     page = instructor.page
-    instructor.sign_in_to_teach()
-    page.goto(f"{site.url}/teach/courses")
-    page.get_by_label("Course title").fill("Planned term")
-    press(page, "Create course")
-    follow(page, "Assignments")
+    page.goto(create_course(instructor, "Planned term") + "/assignments")
     page.get_by_label("First day of class").fill("2090-03-06")
     press(page, "Create the plan")
 
@@ -91,19 +95,14 @@ def test_plan_a_term_and_undo_mistakes(visit, site):
 def test_the_gradebook_shows_ten_students_on_a_small_laptop(visit: Visit) -> None:
     instructor = visit(width=1366, height=650, scheme="light")
     page = instructor.page
-    instructor.sign_in_to_teach()
-    follow(page, "Your courses")
-    page.get_by_label("Course title").fill("Full class")
-    press(page, "Create course")
-    follow(page, "Import a roster")
+    course = create_course(instructor, "Full class")
     roster = "".join(f"\nStudent {n:02},2090{n:04}" for n in range(1, 41))
-    page.get_by_label("Or paste the list").fill(f"Name,Student ID{roster}")
-    press(page, "Preview")
-    press(page, "Import 40 students")
-    follow(page, "Assignments")
-    page.get_by_label("First day of class").fill("2090-03-06")
-    press(page, "Create the plan")
-    follow(page, "Grades")
+    submit_roster(instructor, course, f"Name,Student ID{roster}")
+    instructor.submit(f"{urlsplit(course).path}/plan/sample", start="2090-03-06", purpose="graded")
+    # The first page has the messages about those two forms.
+    page.request.get(f"{course}/people")
+
+    page.goto(course)
 
     expect(page.get_by_role("rowheader", name="Student 10")).to_be_in_viewport(ratio=0.99)
     page.locator("tbody tr:last-child td:nth-last-child(2) a").focus()

@@ -3,6 +3,7 @@
 import csv
 import io
 import re
+from urllib.parse import urlsplit
 
 from playwright.sync_api import Locator, Page, expect
 
@@ -14,7 +15,7 @@ ROSTER = """클라우드 컴퓨팅 수강생 명단,,
 00123,학생 01,student01@example.edu
 00456,학생 02,student02@example.edu
 00789,학생 03,
-""".replace("\n", "\r\n").encode("cp949")
+""".replace("\n", "\r\n")
 LESSON, TASK = "a-node-dies", "fix-a-service"
 LONG_AGO, FAR_AHEAD = "2020-03-02", "2099-03-02"
 
@@ -32,7 +33,11 @@ def press(page: Page, name: str) -> None:
 def download(page: Page, link: str) -> list[list[str]]:
     with page.expect_download() as started:
         page.get_by_role("link", name=link).click()
-    return list(csv.reader(io.StringIO(started.value.path().read_text(encoding="utf-8-sig"))))
+    return parse_csv(started.value.path().read_bytes())
+
+
+def parse_csv(content: bytes) -> list[list[str]]:
+    return list(csv.reader(io.StringIO(content.decode("utf-8-sig"))))
 
 
 def check_on_a_phone(visitor: Visitor) -> None:
@@ -46,12 +51,29 @@ def check_on_a_phone(visitor: Visitor) -> None:
     page.set_viewport_size(size)
 
 
+def create_course(instructor: Visitor, title: str) -> str:
+    """Sign in and create a course without rendering any page. Return the course's URL."""
+    instructor.submit_sign_in()
+    people = instructor.submit("/teach/courses", title=title, time_zone="UTC")
+    return people.removesuffix("/people")
+
+
+def submit_roster(instructor: Visitor, course: str, roster: str = ROSTER) -> list[str]:
+    """Import a roster without rendering any page, and return the students' sign-in links."""
+    path = f"{urlsplit(course).path}/people/import"
+    entries = re.search(r'name="entries" value="([^"]+)', instructor.post(path, text=roster).text())
+    assert entries is not None
+    instructor.submit(path, entries=entries[1])
+    links = instructor.page.request.get(f"{course}/people/links.csv")
+    return [row[-1] for row in parse_csv(links.body())[1:]]
+
+
 def import_roster(instructor: Visitor) -> list[str]:
     """Import the roster, and return the students' sign-in links."""
     page = instructor.page
     follow(page, "People")
     follow(page, "Import a roster")
-    file = {"name": "roster.csv", "mimeType": "text/csv", "buffer": ROSTER}
+    file = {"name": "roster.csv", "mimeType": "text/csv", "buffer": ROSTER.encode("cp949")}
     page.locator("[type=file]").set_input_files(file)
     press(page, "Preview")
     expect(page.locator("tbody tr").first).to_have_text(re.compile(r"4\s+학생 01\s+00123"))
