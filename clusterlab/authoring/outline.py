@@ -10,7 +10,8 @@ from clusterlab.content import limits
 from clusterlab.content.tasks.picked_checks import InvalidPick, Pick, WrittenCheck, write_check
 from simulation.kernel.records import Record
 
-CODE = re.compile(r"(`[^`]+`|\{[^`]*?\}+)")
+PIECE = re.compile(r"(`[^`]+`|\{[^`}]*+\}+)|\{[^`}]*|[^`{]+|`")
+"""Code, which is group 1, or plain text. An unclosed brace takes the text after it, so that none is searched twice."""
 
 
 class Outline(Record):
@@ -81,8 +82,11 @@ def _paragraphs(text: str) -> list[str]:
 
 
 def _escape(line: str) -> str:
-    parts = CODE.split(line)
-    parts[::2] = [re.sub(r"[\\`*_\[<&]", r"\\\g<0>", each) for each in parts[::2]]
+    return re.sub(r"^(\d+(?=[.)]))?([-+#>~=.)])", r"\1\\\2", PIECE.sub(_escape_piece, line))
+
+
+def _escape_piece(piece: re.Match[str]) -> str:
+    if piece[1] is None:
+        return re.sub(r"[\\`*_\[<&]", r"\\\g<0>", piece[0])
     # Braces mark a variable, unless they're part of a longer piece of code.
-    parts[1::2] = [re.sub(r"^`?(\{.*\})`?$", r"`\1 `", each) for each in parts[1::2]]
-    return re.sub(r"^(\d+(?=[.)]))?([-+#>~=.)])", r"\1\\\2", "".join(parts))
+    return re.sub(r"^`?(\{.*\})`?$", r"`\1 `", piece[1])

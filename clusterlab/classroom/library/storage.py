@@ -16,8 +16,8 @@ from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
 
 MANIFEST_EXTENSION = re.compile(r"\.(ya?ml|json)$", re.IGNORECASE)
 SHEET_EXTENSION = re.compile(r"\.txt$", re.IGNORECASE)
-CUE_LINE = re.compile(r"^\s*cue(\s+\d+)?\s*$", re.MULTILINE)
-API_VERSION = re.compile(r"""^\W*apiVersion["']?:""", re.MULTILINE)
+CUE_LINE = re.compile(r"^[^\S\n]*cue([^\S\n]+\d+)?[^\S\n]*$", re.MULTILINE)
+API_VERSION = re.compile(r"""^[^\w\n]*apiVersion["']?:""", re.MULTILINE)
 
 
 class LibraryError(Exception):

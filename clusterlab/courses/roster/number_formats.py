@@ -3,7 +3,7 @@
 import operator
 import re
 
-TOKEN = re.compile(r'"[^"]*"|\[[^\]]*\]|[\\_*].|General|E[+-]|\.[0#?]*|.', re.IGNORECASE)
+TOKEN = re.compile(r'"[^"]*"|\[[^\]\[]*\]|[\\_*].|General|E[+-]|\.[0#?]*|.', re.IGNORECASE)
 CONDITION = re.compile(r"\[(<=|>=|<>|<|>|=)(-?\d+)\]")
 COMPARISONS = {
     "<": operator.lt,

@@ -22,7 +22,7 @@ from simulation.lab.lab import Lab
 from simulation.scenarios.story_format import format_reason
 
 MISSING_FILE = re.compile(
-    r'the path "(.+?)" does not exist|([^\s:\']+)\'?: [Nn]o such file or directory'
+    r'the path "([^"\n]+)" does not exist|(?<![^\s:\'])([^\s:\']+)\'?: [Nn]o such file or directory'
 )
 
 
