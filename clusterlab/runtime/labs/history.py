@@ -17,6 +17,7 @@ from clusterlab.runtime.labs.forks import find_ancestor_at, present_time
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab
 from clusterlab.runtime.storage import archive
 from clusterlab.runtime.storage.lab_cache import new_lab
+from clusterlab.transactions import unlocked
 from simulation.kernel.units import SECOND, Instant
 from simulation.lab import commands
 from simulation.lab.genesis import ENGINE, LATE_DETECTION_ENGINE
@@ -57,7 +58,7 @@ class Interval(NamedTuple):
             return False
         if end is None or ENGINE in (end.engine, start and start.engine):
             return True
-        return is_reproducible(lab.id, start and start.id, end.id)
+        return unlocked(is_reproducible)(lab.id, start and start.id, end.id)
 
     def open(self) -> Universe:
         """Return the lab at the start, with the rules that applied until the end."""
