@@ -26,7 +26,7 @@ def limit_body_size(application: Application) -> Application:
     """Wrap an application so that it never receives a body over the limit."""
 
     async def middleware(scope: dict[str, Any], receive: Receive, send: Send) -> None:
-        limit = _limit_for(scope["path"])
+        limit = limit_for(scope["path"])
         if _is_too_large(dict(scope["headers"]).get(b"content-length", b"0"), limit):
             await _refuse(application, scope, send, limit)
             return
@@ -42,7 +42,10 @@ def limit_body_size(application: Application) -> Application:
     return middleware
 
 
-def _limit_for(path: str) -> int:
+def limit_for(path: str) -> int:
+    """Return the size of the largest body that a path accepts."""
+    if path.startswith("/on-call/runs/") and path.endswith("/act"):
+        return limits.ON_CALL_BODY_BYTES_MAX
     if path.startswith(("/teach/library/", "/teach/tasks/")):
         return limits.LIBRARY_BODY_BYTES_MAX
     if path.startswith("/teach/courses/") and path.endswith(("/people/import", "/plan")):

@@ -22,6 +22,9 @@ LIBRARY_BODY_BYTES_MAX = 2 * 1024 * 1024
 ROSTER_BODY_BYTES_MAX = 2 * 1024 * 1024
 """The size of a request that imports a roster (400 bytes for each of 5,000 students) or saves a term plan."""
 
+ON_CALL_BODY_BYTES_MAX = 2 * 1024 * 1024
+"""The size of a request that stores a line in On call, with output such as that of `kubectl get all -o json`."""
+
 EXAMPLE_BYTES_MAX = 60 * 1024
 EXAMPLES_PER_COMMAND_MAX = 8
 """The size of a downloaded k8s.io example, and the number of downloads for one command. Together, they fit in a command's files."""

@@ -10,28 +10,33 @@ from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext
 from django.views import defaults
 
-from clusterlab.labs.body_limit import EXCEEDED_LIMIT
+from clusterlab.labs.body_limit import EXCEEDED_LIMIT, limit_for
 from clusterlab.labs.caching import disable_caching
 
 KIB, MIB = 1024, 1024 * 1024
 
 
 class OversizedBodies:
-    """Middleware that responds to the requests whose body was dropped by body_limit.py."""
+    """Middleware that responds to the requests whose body was dropped by body_limit.py.
+
+    It also compares Content-Length with the limit, for callers that skip ASGI, such as Django's test client.
+    """
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        limit = getattr(request, "scope", {}).get(EXCEEDED_LIMIT)
-        if limit is None:
+        dropped_at = getattr(request, "scope", {}).get(EXCEEDED_LIMIT)
+        limit = dropped_at or limit_for(request.path)
+        length = request.headers.get("Content-Length", "")
+        sent = int(length) if length.isdecimal() and len(length) < 16 else None
+        if not dropped_at and (sent or 0) <= limit:
             return self.get_response(request)
         size = f"{limit / MIB:g} MiB" if limit >= MIB else f"{limit / KIB:g} KiB"
         message = gettext("The limit here is %(size)s. Try again with a smaller file or less text.")
-        length = request.headers.get("Content-Length", "")
-        sent = int(length) if length.isdecimal() and len(length) < 16 else limit + 1
         # The lesson page reads a reason instead of an error message.
-        reason = {"key": "message-too-large", "params": {"size_bytes": sent, "limit_bytes": limit}}
+        params = {"size_bytes": sent or limit + 1, "limit_bytes": limit}
+        reason = {"key": "message-too-large", "params": params}
         response = _explain(request, message % {"size": size}, refused=reason)
         response["Connection"] = "close"
         return response

@@ -10,6 +10,7 @@ from django.test import Client
 from clusterlab.asgi import application
 from clusterlab.content.sheets.limits import SHEET_LETTERS_MAX
 from clusterlab.labs import limits, protocol
+from clusterlab.labs.body_limit import limit_for
 from simulation.kernel.reasons import Refused
 from tests.support.server.request_bodies import asked
 from tests.support.server.running import PATIENCE_S
@@ -74,6 +75,15 @@ async def test_a_script_gets_the_limit_as_json() -> None:
     assert answer["refused"]["params"] == {"size_bytes": 3_000_000, "limit_bytes": 64 * 1024}
 
 
+def test_the_test_client_has_the_servers_limits(db) -> None:
+    def post(path: str, size: int) -> int:
+        return Client().post(path, b"x" * size, "application/json").status_code
+
+    for path in ("/lesson/a/act", "/on-call/runs/a/act", "/teach"):
+        assert post(path, limit_for(path)) != 413
+        assert post(path, limit_for(path) + 1) == 413
+
+
 def test_too_many_files_get_a_page_with_the_limit_and_no_traceback(admin_user, caplog) -> None:
     browser = Client(enforce_csrf_checks=True)
     browser.force_login(admin_user)
@@ -94,9 +104,12 @@ def test_too_many_fields_get_a_page_with_the_limit_and_no_traceback(
 ) -> None:
     browser = Client(enforce_csrf_checks=True)
     browser.get("/")
-    fields = {f"f{number}": "" for number in range(1_501)}
+    fields = "&".join(f"f{number}=" for number in range(1_501))
+    url, body = (f"{path}?{fields}", "") if method == "get" else (path, fields)
 
-    response = getattr(browser, method)(path, fields, HTTP_ACCEPT="text/html")
+    response = browser.generic(
+        method.upper(), url, body, "application/x-www-form-urlencoded", HTTP_ACCEPT="text/html"
+    )
 
     assert response.status_code == 400
     assert "up to 1500 fields" in response.content.decode()
