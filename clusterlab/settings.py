@@ -199,6 +199,7 @@ MIDDLEWARE = [
     "clusterlab.labs.upload_errors.OversizedBodies",
     "clusterlab.practice.exam_guard.ExamGuard",
     "clusterlab.practice.homework_guard.HomeworkGuard",
+    "clusterlab.on_call.lab_guard.LabGuard",
 ]
 ROOT_URLCONF = "clusterlab.urls"
 # The term plan sends up to seven fields for each of a course's 200 assignments.

@@ -32,7 +32,7 @@ def test_a_new_lessons_steps_are_counted_without_numbering_them() -> None:
             assert progress.step_count(None, lesson) == (last, last)
 
 
-@pytest.mark.parametrize(("route", "queries"), [("", 10), ("/chaos", 5)])
+@pytest.mark.parametrize(("route", "queries"), [("", 11), ("/chaos", 6)])
 def test_a_free_lab_takes_few_queries(
     client: Client, django_assert_max_num_queries: DjangoAssertNumQueries, route: str, queries: int
 ) -> None:
