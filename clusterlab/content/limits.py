@@ -78,6 +78,8 @@ CACHED_CASES_MAX = 128
 """Alerts' cases that a process keeps. Every run has its own seed, and so its own case."""
 CACHED_BASELINES_MAX = 16
 """Healthy clusters that a process keeps a summary of. Each alert has one."""
+CLUE_WORK_MAX = 250_000
+"""Work to look for one clue in a command's output, which a browser sends. The longest output takes about half."""
 SUSPECTS_MAX = 16
 """Objects to choose from when explaining an alert. They have to fit on a phone."""
 ALERT_SENTENCE_WORDS_MAX = 24

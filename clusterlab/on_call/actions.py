@@ -1,6 +1,7 @@
 """What a learner can do in an investigation. Each action is safe to repeat."""
 
 import shlex
+from itertools import accumulate
 from typing import Annotated
 
 import msgspec
@@ -11,7 +12,7 @@ from django.utils.translation import gettext
 
 from clusterlab.accounts.rate_limits import TOO_MANY, admit_lab, try_consume_as
 from clusterlab.content.alerts.judge import find_clues
-from clusterlab.on_call import effects, labs, limits
+from clusterlab.on_call import effects, journal, labs, limits
 from clusterlab.on_call.excerpts import shorten
 from clusterlab.on_call.models import Investigation, Line
 from clusterlab.on_call.review import REPAIR_HINT, Review
@@ -27,7 +28,7 @@ class Action(msgspec.Struct, tag_field="do", tag=str.lower):
     """A request from the page."""
 
     def admit(self, request: HttpRequest, investigation: Investigation) -> None:
-        """Charge the rate limits, or raise Refusal. This happens outside the transaction."""
+        """Charge the rate limits and do the slow work, or raise Refusal. This happens outside the transaction."""
 
     def apply(self, investigation: Investigation) -> None:
         """Change a locked investigation, or raise Refusal."""
@@ -37,7 +38,7 @@ class Poll(Action):
     """Only asks for the state."""
 
 
-class Record(Action):
+class Record(Action, dict=True):
     """Stores a line that has ended."""
 
     key: Id
@@ -50,14 +51,26 @@ class Record(Action):
     commands: Annotated[list[Id], msgspec.Meta(max_length=limits.SHOWN_MAX)] = []
 
     def admit(self, request: HttpRequest, investigation: Investigation) -> None:
-        """Also keep the line's time within the lab's history."""
+        """Also build the line, with its clues and a time within the lab's history."""
         _charge(investigation, "on-call-line", limits.LINES_PER_HOUR)
         if self.commands:
             _charge(investigation, "on-call-check", limits.CHECKS_PER_HOUR)
         lab = investigation.labs.filter(id=self.lab).first()
         if lab is None:
             raise Refusal(gettext("That lab isn’t part of this alert. Reload the page."), 400)
-        self.at = max(investigation.facts["opened_at"], min(self.at, present_time(lab)))
+        output = _storable(self.output, limits.SENT_OUTPUT_CHARACTERS_MAX)
+        output, clues = shorten(output, find_clues(investigation.case, output))
+        lengths = accumulate(map(len, self.shown))
+        self.fields = {
+            "key": self.key,
+            "lab_id": self.lab,
+            "at": max(investigation.facts["opened_at"], min(self.at, present_time(lab))),
+            "prompt": _storable(self.prompt, Line._meta.get_field("prompt").max_length),
+            "text": _storable(self.text, limits.LINE_CHARACTERS_MAX),
+            "output": output,
+            "shown": self.shown[: sum(each <= limits.SHOWN_CHARACTERS_MAX for each in lengths)],
+            "clues": clues,
+        }
 
     def apply(self, investigation: Investigation) -> None:
         """A line that changed the lab is checked next."""
@@ -66,25 +79,10 @@ class Record(Action):
         _require_open(investigation)
         if investigation.lines.count() >= limits.LINES_MAX:
             raise Refusal(gettext("This alert has no room for more commands. Start another one."))
-        output = _storable(self.output, limits.SENT_OUTPUT_CHARACTERS_MAX)
-        output, clues = shorten(output, find_clues(investigation.case, output))
-        line = Line(
-            investigation=investigation,
-            key=self.key,
-            lab_id=self.lab,
-            at=self.at,
-            prompt=_storable(self.prompt, Line._meta.get_field("prompt").max_length),
-            text=_storable(self.text, limits.LINE_CHARACTERS_MAX),
-            output=output,
-            shown=self.shown,
-            clues=clues,
-            commands=self.commands,
-        )
         taken = _recorded_commands(investigation) if self.commands else set()
-        line.commands = [
-            e.command_id for e in effects.list_entries(line) if e.command_id not in taken
-        ]
-        _store(investigation, line)
+        _store(investigation, set(self.commands) - taken, **self.fields)
+        if self.commands:
+            effects.request_check(investigation)
 
 
 class Check(Action):
@@ -100,7 +98,7 @@ class Check(Action):
         _adopt_unrecorded(investigation)
         if (line := Review(investigation).last_change) and line.effect is None:
             investigation.lines.filter(pk=line.pk).update(is_pending=True)
-            effects.request_check(investigation, line)
+        effects.request_check(investigation)
 
 
 class Hint(Action):
@@ -126,36 +124,45 @@ class Undo(Action):
         admit_fork(request)
 
     def apply(self, investigation: Investigation) -> None:
-        """The lines stay, and the change is marked as undone."""
+        """The lines stay, and the change and all that followed it in the journal are marked as undone."""
         _require_open(investigation)
         if investigation.link and investigation.link.lab_id != self.lab:
             return
-        changes = [each for each in Review(investigation).lines if each.is_standing_change]
+        if self.everything:
+            _adopt_unrecorded(investigation)
+        changes = Review(investigation).changes
         if not changes or not labs.undo(investigation, changes[0 if self.everything else -1]):
             raise Refusal(gettext("There’s no action to undo."))
+        effects.request_check(investigation)
 
 
-class Answer(Action):
+class Answer(Action, dict=True):
     """Explains the alert, which ends it. An empty object means "I don't know"."""
 
     object: str = ""
     fault: str = ""
 
-    def apply(self, investigation: Investigation) -> None:
-        """Only the first answer counts."""
+    def admit(self, request: HttpRequest, investigation: Investigation) -> None:
+        """Also mark the answer."""
         case = investigation.case
         faults = case.faults[self.object.partition("/")[0]] if self.object in case.suspects else []
         if self.object and self.fault not in faults:
             raise Refusal(gettext("That isn’t one of the choices. Reload the page."), 400)
-        if investigation.answer is None:
+        self.is_right = self.object in case.answer.objects and self.fault == case.answer.fault
+
+    def apply(self, investigation: Investigation) -> None:
+        """Only the first answer counts, and the verdicts are about the journal as it is now."""
+        if investigation.answer is not None:
+            return
+        if investigation.link:
             _adopt_unrecorded(investigation)
-            investigation.ended_at = timezone.now()
-            is_right = self.object in case.answer.objects and self.fault == case.answer.fault
-            investigation.answer = {
-                "object": self.object,
-                "fault": self.object and self.fault,
-                "is_right": is_right,
-            }
+            effects.request_check(investigation)
+        investigation.ended_at = timezone.now()
+        investigation.answer = {
+            "object": self.object,
+            "fault": self.object and self.fault,
+            "is_right": self.is_right,
+        }
 
 
 AnyAction = Poll | Record | Check | Hint | Undo | Answer
@@ -167,11 +174,11 @@ def admit_fork(request: HttpRequest) -> None:
         raise Refusal(gettext("No more labs can be opened right now. Try again later."), status)
 
 
-def _store(investigation: Investigation, line: Line) -> None:
+def _store(investigation: Investigation, commands: set[str], **fields: object) -> None:
+    line = Line(investigation=investigation, **fields)
+    journal.place_line(investigation, line, commands)
     line.is_pending = bool(line.commands)
     line.save()
-    if line.is_pending:
-        effects.request_check(investigation, line)
 
 
 def _recorded_commands(investigation: Investigation) -> set[str]:
@@ -180,17 +187,14 @@ def _recorded_commands(investigation: Investigation) -> set[str]:
 
 def _adopt_unrecorded(investigation: Investigation) -> None:
     """Store the journal's changes that have no line, such as one that was running when the page closed."""
-    if investigation.link is None:
-        return
-    journal = investigation.link.lab.journal.exclude(command__do__in=NOT_ACTIONS)
-    missing = journal.exclude(command_id__in=_recorded_commands(investigation))
-    for entry in list(missing)[-limits.ADOPTED_MAX :]:
+    entries = investigation.link.lab.journal.exclude(command__do__in=NOT_ACTIONS)
+    missing = entries.exclude(command_id__in=_recorded_commands(investigation))
+    room = min(limits.ADOPTED_MAX, max(0, limits.LINES_MAX - investigation.lines.count()))
+    for entry in reversed(missing.reverse()[:room]):
         words = entry.command.get("argv") or [entry.command["do"], entry.command.get("node", "")]
         text = _storable(shlex.join(words), limits.LINE_CHARACTERS_MAX)
         fields = {"key": entry.command_id, "lab_id": entry.lab_id, "at": entry.at, "text": text}
-        _store(
-            investigation, Line(investigation=investigation, commands=[entry.command_id], **fields)
-        )
+        _store(investigation, {entry.command_id}, **fields)
 
 
 def _storable(text: str, length: int) -> str:

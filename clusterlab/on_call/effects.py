@@ -1,17 +1,27 @@
-"""Measures what each of a learner's changes did, by fast-forwarding the lab with and without it."""
+"""Measures what each of a learner's changes did, by fast-forwarding the lab with and without it.
 
+The status and the verdicts come from the journal's head, which includes commands that no line has, such as Ctrl+C.
+"""
+
+import logging
+import secrets
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import cache
 
 import msgspec
+from django.db import transaction
 
 from clusterlab.content.alerts.judge import RECOVERS_WITHIN, Outcome, judge
 from clusterlab.content.tasks.sandbox import open_sandbox
-from clusterlab.jobs.kinds import job
-from clusterlab.jobs.models import INTERACTIVE
+from clusterlab.jobs.kinds import AGAIN, job
+from clusterlab.jobs.models import INTERACTIVE, Job
+from clusterlab.jobs.worker import OUTAGES
 from clusterlab.on_call import limits
-from clusterlab.on_call.models import Effect, Investigation, Line
+from clusterlab.on_call.journal import list_entries, position_of
+from clusterlab.on_call.models import Effect, Head, Investigation, Line
 from clusterlab.runtime.labs.history import load_history
-from clusterlab.runtime.models import JournalEntry, Lab
+from clusterlab.runtime.models import Lab
 from simulation.kernel.meter import TooMuchWork
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND, Instant
@@ -21,6 +31,7 @@ from simulation.scenarios.runner import Snapshot
 from simulation.terminal.effects import is_action
 from simulation.trace.history import History, Playback
 
+log = logging.getLogger(__name__)
 FAILURES_WITHIN = 3 * MINUTE
 WRITES_WITHIN = 10 * SECOND
 """A line that changes something has asked the cluster for it by then."""
@@ -34,11 +45,6 @@ def read_history(lab: Lab | None, since: Instant, until: Instant) -> History:
     return history
 
 
-def list_entries(line: Line) -> list[JournalEntry]:
-    """Return a line's journal entries."""
-    return list(JournalEntry.objects.filter(lab=line.lab_id, command_id__in=line.commands))
-
-
 def is_better(outcome: Outcome, other: Outcome) -> bool:
     """Return whether an outcome restores, fixes or repairs something that another doesn't."""
     has_less_damage = any(each not in outcome.damage for each in other.damage)
@@ -49,44 +55,136 @@ def is_better(outcome: Outcome, other: Outcome) -> bool:
     )
 
 
-def request_check(investigation: Investigation, line: Line) -> None:
-    """Have a worker check a line."""
-    check.enqueue(investigation.pk, line.pk, owner=f"on-call-{investigation.pk}")
+def request_check(investigation: Investigation) -> None:
+    """Move a locked investigation's head to the end of its journal, and have a worker check whatever is pending."""
+    lab = Lab.objects.only("head").get(pk=investigation.link.lab_id)
+    old, head = investigation.head, Head(lab.pk, investigation.inherited(lab.pk) + lab.head)
+    if (old.lab, old.position) != (head.lab, head.position) or old.outcome is None:
+        head.is_pending = not _reuse_outcome(investigation, head)
+        investigation.judged = msgspec.to_builtins(head)
+        investigation.save(update_fields=["judged"])
+    if _has_pending(investigation):
+        _enqueue(investigation)
 
 
-@job("on_call.check", INTERACTIVE, is_serial=True)
-def check(id: str, last: int) -> None:
-    """Check an investigation's pending lines in order, up to one. A line that can't be checked has no effect."""
+def resume_check(investigation: Investigation) -> None:
+    """Queue a job again for pending work that has lost its own, for example because it was canceled."""
+    if not Job.objects.filter(owner=_owner(investigation), ended_at=None).exists():
+        _enqueue(investigation)
+
+
+def _enqueue(investigation: Investigation) -> None:
+    # A job that's about to end would swallow another one with its ID.
+    check.enqueue(investigation.pk, id=secrets.token_hex(16), owner=_owner(investigation))
+
+
+def _owner(investigation: Investigation) -> str:
+    return f"on-call-{investigation.pk}"
+
+
+def _has_pending(investigation: Investigation) -> bool:
+    return investigation.head.is_pending or investigation.lines.filter(is_pending=True).exists()
+
+
+@job("on_call.check", INTERACTIVE, is_persistent=True, is_serial=True)
+def check(id: str, *_: object) -> object:
+    """Check an investigation's first pending line, or else its head. What can't be checked has no outcome."""
     investigation = Investigation.objects.filter(pk=id, opening__isnull=False).first()
     if investigation is None:
-        return
-    for line in investigation.lines.filter(is_pending=True, pk__lte=last).select_related("lab"):
-        try:
+        return None
+    if line := investigation.lines.filter(is_pending=True).order_by("position").first():
+        with _final_failures(investigation):
             _check_line(investigation, line)
-        except (TooMuchWork, Refused):
-            pass
-        finally:
-            Line.objects.filter(pk=line.pk).update(is_pending=False)
+        Line.objects.filter(pk=line.pk).update(is_pending=False)
+    elif (head := investigation.head).is_pending:
+        with _final_failures(investigation):
+            _check_head(investigation, head)
+        _save_head(investigation, head)
+    latest = Investigation.objects.filter(pk=id).defer("opening").first()
+    return AGAIN if latest and _has_pending(latest) else None
+
+
+@contextmanager
+def _final_failures(investigation: Investigation) -> Iterator[None]:
+    """Stop the errors that another try would only repeat. After any other interruption, the work stays pending."""
+    try:
+        yield
+    except (TooMuchWork, Refused):
+        pass
+    except OUTAGES:
+        raise
+    except Exception:
+        log.exception("Could not check a change in %s", investigation.cause)
+
+
+def _reuse_outcome(investigation: Investigation, head: Head) -> bool:
+    """Fill in a head's outcome if a line that ends there already has one, and return whether it does."""
+    if head.position == 0:
+        head.outcome = investigation.untouched_outcome
+    elif effect := _find_effect_at(investigation, head.position):
+        head.outcome, head.recovers_at = effect.after, effect.recovers_at
+    return head.outcome is not None
+
+
+def _find_effect_at(investigation: Investigation, position: int) -> Effect | None:
+    lines = investigation.lines.filter(position=position, is_undone=False)
+    return msgspec.convert(lines.values_list("measured", flat=True).first(), Effect | None)
+
+
+def _check_head(investigation: Investigation, head: Head) -> None:
+    lab = Lab.objects.filter(pk=head.lab).first()
+    if _reuse_outcome(investigation, head) or lab is None:
+        return
+    last = lab.journal.filter(seq=head.position - investigation.inherited(lab.pk)).first()
+    at = last.at if last else lab.begins_at
+    start, journal = read_history(lab, at, at)
+    later = lab.journal.filter(at=at, seq__gt=last.seq if last else 0)
+    skipped = set(later.values_list("command_id", flat=True))
+    kept = [each for each in journal if each.id not in skipped]
+    final = Snapshot.take_uncompressed(Playback(History(start, kept)).play_to(at))
+    head.outcome = _judge(investigation, final)
+    head.recovers_at = _find_recovery(investigation, final) if head.outcome.is_restored else 0
+
+
+@transaction.atomic
+def _save_head(investigation: Investigation, head: Head) -> None:
+    """Save a head's result, unless the learner has moved on."""
+    row = Investigation.objects.filter(pk=investigation.pk)
+    latest = row.select_for_update().defer("opening").first()
+    if latest and (latest.head.lab, latest.head.position) == (head.lab, head.position):
+        row.update(judged=msgspec.to_builtins(msgspec.structs.replace(head, is_pending=False)))
 
 
 def _check_line(investigation: Investigation, line: Line) -> None:
-    earlier = investigation.lines.filter(pk__lt=line.pk, is_undone=False).exclude(measured=None)
-    changes = [each for each in earlier.defer("output") if each.is_standing_change]
-    latest = changes[-1].effect if changes else None
-    expected = latest.after if latest else investigation.untouched_outcome
     with_line, without_line = _play(line), cache(lambda: _play(line, without=line))
     after = _judge(investigation, with_line)
+    previous = Head("", position_of(investigation, list_entries(line)[0]) - 1)
+    if not line.is_undone:
+        _reuse_outcome(investigation, previous)
     # Time changes the outcome too, so a difference only counts if it's missing without the line.
-    before = after if after == expected else _judge(investigation, without_line())
+    before = after if after == previous.outcome else _judge(investigation, without_line())
     recovers_at = _find_recovery(investigation, with_line) if after.is_restored else 0
     is_change = before != after or _has_acted(with_line, line)
     failures = (0, 0)
     if is_change and before == after:
         failures = _count_upcoming_failures(without_line()), _count_upcoming_failures(with_line)
     _save(line, Effect(before, after, is_change, recovers_at, failures))
-    if is_better(after, before):
-        for other in changes[-limits.HELPING_CHANGES_MAX :]:
-            _check_help(investigation, other, line, after)
+    # The page is waiting for the status, and only the review needs the rest.
+    if (head := investigation.head).is_pending and _reuse_outcome(investigation, head):
+        _save_head(investigation, head)
+    _check_helpers(investigation, line)
+
+
+def _check_helpers(investigation: Investigation, line: Line) -> None:
+    """Test each pair of a repair and a change shortly before it, once the second of the two has been measured."""
+    rows = investigation.lines.exclude(measured=None).defer("output", "shown").order_by("position")
+    changes = [each for each in rows if each.is_standing_change]
+    for number, repair in enumerate(changes):
+        effect = repair.effect
+        if effect and is_better(effect.after, effect.before):
+            for other in changes[:number][-limits.HELPING_CHANGES_MAX :]:
+                if line in (other, repair):
+                    _check_help(investigation, other, repair, effect.after)
 
 
 def _find_recovery(investigation: Investigation, start: Snapshot) -> Instant:

@@ -10,11 +10,10 @@ CONTEXT = 200
 
 def shorten(output: str, clues: Spans) -> tuple[str, Spans]:
     """Return both ends of an output and the text around its clues, and where the clues are now."""
+    length_max = limits.STORED_OUTPUT_CHARACTERS_MAX
+    clues = {name: (start, min(end, start + length_max)) for name, (start, end) in clues.items()}
     lines, count = output.splitlines(keepends=True), limits.STORED_OUTPUT_LINES
-    head, tail = (
-        min(sum(map(len, part)), limits.STORED_OUTPUT_CHARACTERS_MAX)
-        for part in (lines[:count], lines[-count:])
-    )
+    head, tail = (min(sum(map(len, part)), length_max) for part in (lines[:count], lines[-count:]))
     ranges = [(0, head), (len(output) - tail, len(output))]
     ranges += [_widen(output, *span) for span in clues.values()]
     text, end, moved = "", 0, dict(clues)

@@ -9,7 +9,7 @@ from clusterlab.content.alerts.opening import open_case
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.on_call import class_rules
-from clusterlab.on_call.effects import list_entries
+from clusterlab.on_call.journal import list_entries, position_of
 from clusterlab.on_call.models import Investigation, Line
 from clusterlab.on_call.rematch import has_rematch
 from clusterlab.practice.snapshots import encode_snapshot
@@ -57,8 +57,10 @@ def undo(investigation: Investigation, line: Line) -> bool:
         0, forks.present_time(link.lab) - entries[0].at
     )
     investigation.facts.setdefault("rewound", {})[fork.lab_id] = rewound
+    first_undone = position_of(investigation, entries[0])
+    investigation.facts.setdefault("inherited", {})[fork.lab_id] = first_undone - 1 - fork.lab.head
     investigation.save(update_fields=["facts"])
-    investigation.lines.filter(pk__gte=line.pk).exclude(commands=[]).update(is_undone=True)
+    investigation.lines.filter(position__gte=first_undone).update(is_undone=True)
     lab_control.send_scene(fork, {"pace": REAL_TIME})
     lifecycle.replace_lab(link.lab_id, fork.lab)
     link.refresh_from_db()

@@ -1,22 +1,28 @@
 """Limits for On call."""
 
+from clusterlab.labs.limits import ON_CALL_BODY_BYTES_MAX
+
 LINES_MAX = 2_000
 """Lines that one investigation stores. A thorough one has about 50."""
 
 LINE_CHARACTERS_MAX = 2_000
 """What's stored of a command."""
 
-SENT_OUTPUT_CHARACTERS_MAX = 200_000
-"""The part of a line's output that's searched for clues. The page sends no more."""
+SENT_OUTPUT_CHARACTERS_MAX = ON_CALL_BODY_BYTES_MAX // 8
+"""The part of a line's output that the page sends. A character takes up to six bytes in JSON, and the rest of the
+request is for the line's other fields."""
 
 STORED_OUTPUT_LINES = 40
 """Lines that are stored from each end of an output. Those around a clue are stored as well."""
 
 STORED_OUTPUT_CHARACTERS_MAX = 8_000
-"""What's stored of each end of an output, however long its lines are."""
+"""What's stored of each end of an output and of each clue, however long its lines are."""
 
 SHOWN_MAX = 1_000
 """Objects that one line can uncover."""
+
+SHOWN_CHARACTERS_MAX = 64 * 1024
+"""What's stored of their names. Real ones average about 40 characters."""
 
 LINES_PER_HOUR = 3_000
 CHECKS_PER_HOUR = 600

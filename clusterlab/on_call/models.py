@@ -11,6 +11,17 @@ from clusterlab.runtime.models import Lab, Link, new_lab_id
 from simulation.scenarios.runner import Snapshot
 
 
+class Head(msgspec.Struct):
+    """The end of the journal as the learner last left it, and how the lab ends up from there."""
+
+    lab: str
+    position: int
+    outcome: Outcome | None = None
+    """None until a worker has judged it, or if that failed."""
+    recovers_at: int = 0
+    is_pending: bool = False
+
+
 class Investigation(models.Model):
     """One learner's work on one alert."""
 
@@ -19,6 +30,8 @@ class Investigation(models.Model):
     alert = models.CharField(max_length=100)
     cause = models.CharField(max_length=100)
     seed = models.BigIntegerField()
+    variables = models.JSONField(default=dict, db_default=models.Value({}, models.JSONField()))
+    """The values that the seed picked from the cause's `choices` and `cases`."""
     includes_all = models.BooleanField(default=False)
     """Whether the learner asked for causes that their lessons haven't covered."""
     link = models.ForeignKey(Link, on_delete=models.SET_NULL, null=True, related_name="+")
@@ -29,6 +42,8 @@ class Investigation(models.Model):
     """The lab as the alert opened."""
     facts = models.JSONField(default=dict)
     """`opened_at` and the recent `changes` in lab time, `has_rematch`, and the `outcome` if nobody acts."""
+    judged = models.JSONField(null=True)
+    """Its Head, once the journal has a command."""
     hints = models.IntegerField(default=0)
     answer = models.JSONField(null=True)
     """The `object` and the `fault` that the learner picked first, and whether that `is_right`."""
@@ -45,8 +60,17 @@ class Investigation(models.Model):
 
     @property
     def case(self) -> Case:
-        """The cause with this seed's details."""
-        return load_case(self.alert, self.cause, self.seed)
+        """The cause with this run's details."""
+        return load_case(self.alert, self.cause, self.seed, tuple(self.variables.items()))
+
+    @property
+    def head(self) -> Head:
+        """What the status and the verdicts are about."""
+        return msgspec.convert(self.judged, Head | None) or Head("", 0, self.untouched_outcome)
+
+    def inherited(self, lab: str) -> int:
+        """Return how many commands came before the first one in a lab's own journal."""
+        return int(self.facts.get("inherited", {}).get(lab, 0))
 
     def rewound(self, lab: str | None) -> int:
         """Return how much lab time the undos that led to a lab took back. The alert's clock keeps running."""
@@ -97,6 +121,8 @@ class Line(models.Model):
     """By clue, where it starts and ends in `output`."""
     commands = models.JSONField(default=list)
     """The IDs of its journal entries. A read-only line has none."""
+    position = models.IntegerField(default=0, db_default=0)
+    """Its last entry's place in the journal (journal.py). Lines can overlap, so they may end in another order."""
     measured = models.JSONField(null=True)
     """Its Effect, once a worker has checked it."""
     is_pending = models.BooleanField(default=False)
@@ -104,7 +130,7 @@ class Line(models.Model):
     is_undone = models.BooleanField(default=False)
 
     class Meta:
-        """In the order of entry, and each once."""
+        """In the order in which they ended, and each once."""
 
         ordering = ("id",)
         constraints = (

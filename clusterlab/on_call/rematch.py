@@ -8,7 +8,7 @@ from clusterlab.content.alerts.schema import Case
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.on_call.models import Investigation
 from clusterlab.runtime.labs import forks, lifecycle
-from clusterlab.runtime.models import JournalEntry, Lab
+from clusterlab.runtime.models import JournalEntry, Lab, Link
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
 from simulation.kernel.units import MINUTE, SECOND
@@ -28,17 +28,24 @@ def has_rematch(case: Case, healthy: Snapshot) -> bool:
     return bool(outages and list_repeatable_actions(outages[-1], world.machines))
 
 
-def open_rematch(investigation: Investigation) -> Json:
-    """Create a free lab whose history has the fault, and return its address."""
+def open_rematch(investigation: Investigation, lab_id: str) -> Json:
+    """Return the address of a free lab whose history has the fault. An earlier try may have created it."""
     if not investigation.facts["has_rematch"]:
         raise Refused("why-no-rematch")
+    link = Link.objects.filter(lab=lab_id, role=Link.OWNER).first() or _create_lab(
+        investigation, lab_id
+    )
+    return {"url": f"/lab/{lab_id}?k={link.secret}#rematch"}
+
+
+def _create_lab(investigation: Investigation, lab_id: str) -> Link:
     case = investigation.case
     healthy = open_case(case).healthy
     runner = open_sandbox(healthy, case.files)
     begins_at, journal = runner.lab.now, runner.record(()).journal
     _play_fault(case, runner)
     with transaction.atomic():
-        lab = forks.create_from_checkpoint(*healthy, begins_at, head=len(journal))
+        lab = forks.create_from_checkpoint(*healthy, begins_at, id=lab_id, head=len(journal))
         Lab.objects.filter(id=lab.id).update(reached=runner.lab.now)
         link = lifecycle.create_links(lab)
         JournalEntry.objects.bulk_create(
@@ -54,7 +61,7 @@ def open_rematch(investigation: Investigation) -> Json:
         )
         record_owner(investigation.person, link)
         lifecycle.request_host(lab)
-    return {"url": f"/lab/{lab.id}?k={link.secret}#rematch"}
+    return link
 
 
 def _play_fault(case: Case, runner: Runner) -> None:

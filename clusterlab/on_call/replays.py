@@ -1,5 +1,7 @@
 """The pictures of a review: the whole lab at each of the learner's lines, or at each of an expert's."""
 
+from collections.abc import Callable
+from functools import partial
 from itertools import groupby
 
 import msgspec
@@ -14,6 +16,7 @@ from clusterlab.on_call.excerpts import shorten
 from clusterlab.on_call.models import Investigation
 from clusterlab.on_call.rematch import open_rematch
 from clusterlab.on_call.review import CLUE, REPAIR
+from clusterlab.runtime.models import new_lab_id
 from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
@@ -49,9 +52,13 @@ class Camera:
 
 
 @job("on_call.replay", INTERACTIVE)
-def replay(name: str, id: str, which: str, language: str) -> None:
+def replay(name: str, id: str, which: str, language: str, lab_id: str = "") -> None:
     """Publish the pictures of the learner's investigation or the shortest one, or the address of a rematch."""
-    plays = {"own": _play_own, "shortest": _play_shortest, REMATCH: open_rematch}
+    plays: dict[str, Callable[[Investigation], Json]] = {
+        "own": _play_own,
+        "shortest": _play_shortest,
+        REMATCH: partial(open_rematch, lab_id=lab_id or new_lab_id()),
+    }
     if investigation := Investigation.objects.filter(pk=id).first():
         results.publish(name, language, lambda: plays[which](investigation))
 

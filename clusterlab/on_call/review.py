@@ -1,4 +1,4 @@
-"""The review: three verdicts, and a mark on each line. All of it follows from the stored lines."""
+"""The review: three verdicts, and a mark on each line. All of it follows from what effects.py stored."""
 
 from collections.abc import Iterator
 from functools import cached_property
@@ -25,25 +25,29 @@ class Review:
         self.lines = list(investigation.lines.defer("output", "shown")) if lines is None else lines
 
     @cached_property
+    def changes(self) -> list[Line]:
+        """The changes that weren't undone, in the journal's order."""
+        standing = (each for each in self.lines if each.is_standing_change)
+        return sorted(standing, key=lambda each: each.position)
+
+    @property
     def last_change(self) -> Line | None:
         """The latest change that wasn't undone."""
-        return next((each for each in reversed(self.lines) if each.is_standing_change), None)
+        return self.changes[-1] if self.changes else None
 
     @cached_property
     def outcome(self) -> Outcome | None:
-        """Where the lab is heading, or None while the last change is unchecked."""
-        if self.last_change is None:
-            return self.investigation.untouched_outcome
-        effect = self.last_change.effect
-        return effect.after if effect else None
+        """Where the lab is heading, or None while that's unchecked."""
+        return self.investigation.head.outcome
 
     @cached_property
     def repair(self) -> Line | None:
         """The change that restored service for good."""
         if not (self.outcome and self.outcome.is_restored):
             return None
-        changes = [each for each in self.lines if each.is_standing_change and each.effect]
-        turns = [each for each in changes if each.effect and not each.effect.before.is_restored]
+        turns = [
+            each for each in self.changes if each.effect and not each.effect.before.is_restored
+        ]
         return turns[-1] if turns else self.last_change
 
     @cached_property

@@ -4,12 +4,18 @@ from django.urls import reverse
 from django.utils.translation import get_language
 
 from clusterlab.content.lessons import registry as lessons
-from clusterlab.on_call import labs
+from clusterlab.on_call import labs, limits
 from clusterlab.on_call.models import Investigation, Line
 from clusterlab.on_call.review import REPAIR_HINT, Review
 from simulation.kernel.records import Json
 
 EVIDENCE_HINT = 2
+LINE_LIMITS = {
+    "text": limits.LINE_CHARACTERS_MAX,
+    "output": limits.SENT_OUTPUT_CHARACTERS_MAX,
+    "shown": limits.SHOWN_MAX,
+}
+"""How much of a line the page sends."""
 
 
 def describe_alert(investigation: Investigation) -> Json:
@@ -42,10 +48,8 @@ def describe_state(investigation: Investigation) -> Json:
     if not investigation.facts:
         job = labs.prepare.find(investigation.pk)
         return {"phase": "failed" if job and job.error else "preparing"}
-    review, link = Review(investigation), investigation.link
-    is_pending = any(each.is_pending for each in review.lines)
-    is_checking = bool(review.last_change and review.last_change.is_pending and not review.outcome)
-    effect = review.last_change.effect if review.last_change else None
+    review, link, head = Review(investigation), investigation.link, investigation.head
+    is_pending = head.is_pending or any(each.is_pending for each in review.lines)
     phase = "open" if investigation.answer is None else "answered"
     has_review = investigation.answer is not None and not is_pending
     return {
@@ -55,8 +59,8 @@ def describe_state(investigation: Investigation) -> Json:
         "rewound": investigation.rewound(link.lab_id) if link else 0,
         "hints": _describe_hints(investigation),
         "is_pending": is_pending,
-        "status": "checking" if is_checking else _status(review),
-        "recovers_at": effect.recovers_at if effect else 0,
+        "status": "checking" if head.is_pending else _status(review),
+        "recovers_at": head.recovers_at,
         "can_undo": review.last_change is not None,
         "review": _describe_review(investigation) if has_review else None,
     }
@@ -83,12 +87,10 @@ def _describe_hints(investigation: Investigation) -> Json:
 
 def _quote_clues(investigation: Investigation) -> list[str]:
     """Return the clues that the learner's commands have printed, which may have scrolled out of view."""
-    found = {
-        name: " ".join(output[start:end].split())
-        for output, clues in investigation.lines.exclude(clues={}).values_list("output", "clues")
-        for name, (start, end) in clues.items()
-    }
-    return list(found.values())
+    lines = investigation.lines.exclude(clues={}).values_list("pk", "clues")
+    latest = {name: (pk, span) for pk, clues in lines for name, span in clues.items()}
+    quoted = investigation.lines.only("output").in_bulk([pk for pk, _ in latest.values()])
+    return [" ".join(quoted[pk].output[start:end].split()) for pk, (start, end) in latest.values()]
 
 
 def _describe_review(investigation: Investigation) -> Json:

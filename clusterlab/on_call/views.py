@@ -13,17 +13,26 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import REFUSAL_FLAGS, admit_lab
-from clusterlab.content.alerts.registry import AlertInfo, cause_for, list_alerts
+from clusterlab.content.alerts.registry import AlertInfo, cause_for, list_alerts, load_case
 from clusterlab.content.variants import SEEDS
 from clusterlab.jobs.models import Job
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.limits import LESSON_LABS_PER_HOUR
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.loop import results
-from clusterlab.on_call import actions, catalog, class_rules, labs, replays, selection, state
+from clusterlab.on_call import (
+    actions,
+    catalog,
+    class_rules,
+    effects,
+    labs,
+    replays,
+    selection,
+    state,
+)
 from clusterlab.on_call.models import Investigation
 from clusterlab.practice.actions import Refusal
-from clusterlab.runtime.models import ID_PATTERN
+from clusterlab.runtime.models import ID_PATTERN, new_lab_id
 from clusterlab.transactions import restartable
 
 
@@ -74,10 +83,12 @@ def _start(request: HttpRequest, wish: selection.Wish, seed: int = 0) -> HttpRes
     alert, cause = (
         (wish.alert, cause_for(wish.alert, seed)) if seed else selection.pick_cause(person, wish)
     )
+    seed = seed or selection.find_seed(alert, cause)
     made = person.investigations.create(
         alert=alert,
         cause=cause,
-        seed=seed or selection.find_seed(alert, cause),
+        seed=seed,
+        variables=load_case(alert, cause, seed).variables,
         includes_all=wish.includes_all,
     )
     labs.prepare.enqueue(made.pk, priority=-1)
@@ -101,6 +112,7 @@ def investigation(request: HttpRequest, id: str) -> HttpResponse:
             reverse("shared-alert", args=[found.alert, found.seed])
         ),
         "alert": state.describe_alert(found),
+        "limits": state.LINE_LIMITS,
         "state": state.describe_state(found),
         "lines": [state.describe_line(each) for each in found.lines.all()],
     }
@@ -121,7 +133,10 @@ def act(request: HttpRequest, id: str) -> HttpResponse:
         return results.refuse(str(problem), 400)
     except Refusal as refusal:
         return results.refuse(str(refusal), refusal.status)
-    return JsonResponse(state.describe_state(found), encoder=UnicodeJSONEncoder)
+    described = state.describe_state(found)
+    if described.get("is_pending"):
+        effects.resume_check(found)
+    return JsonResponse(described, encoder=UnicodeJSONEncoder)
 
 
 @restartable
@@ -154,7 +169,8 @@ def replay(request: HttpRequest, id: str) -> HttpResponse:
     def enqueue(name: str) -> Job:
         if which == replays.REMATCH:
             actions.admit_fork(request)
-        return replays.replay.enqueue(name, id, which, get_language(), id=name, owner=owner)
+        arguments = name, id, which, get_language(), new_lab_id()
+        return replays.replay.enqueue(*arguments, id=name, owner=owner)
 
     try:
         return results.respond(owner, (replays.replay.name, id, which), enqueue)

@@ -125,6 +125,27 @@ def test_an_investigation_survives_a_lost_connection_an_undo_and_a_reload(visit)
     visitor.errors[:] = [each for each in visitor.errors if "503" not in each]
 
 
+def test_a_long_output_is_stored_and_a_change_without_a_line_is_checked_on_load(visit):
+    visitor = visit()
+    page = start(visitor, "cant-pay", "selector-typo")
+
+    def lose_lines(route):
+        action = route.request.post_data_json
+        route.continue_(post_data={"do": "poll"} if action["do"] == "record" else action)
+
+    page.route("**/act", lose_lines)
+    with page.expect_request(lambda request: '"record"' in (request.post_data or "")):
+        visitor.enter_command("kubectl set image deploy/cart cart=shop.local/v2/cart:none")
+    page.reload()
+    expect(page.locator("#alert")).to_contain_text("won’t end the alert")
+    page.unroute("**/act")
+
+    visitor.enter_command("kubectl get all -o json")
+    visitor.enter_command("kubectl set selector service pay app=pay")
+    press(page, "Explain it", "I don’t know")
+    expect(page.locator("#transcript [data-mark=clue]")).to_have_count(1)
+
+
 def test_a_lost_worker_leads_on_to_its_rematch(visit):
     page = start(visit(), "unhealthy-node", "no-power")
 

@@ -9,7 +9,7 @@ breaks:
 answer: {objects: [NetworkPolicy/pay], fault: policy-source}
 fixed: request("http://pay.default", "ingress-nginx/ingress-nginx-controller").code == 200
 clues:
-  allowed: 'metadata\.name(=|"?: "?){namespace}(?![\w-])'
+  allowed: 'metadata\.name(=|"?: "?){namespace}([^\w-]|$)'
   actual: 'metadata\.name=ingress-nginx|^ingress-nginx +(Active|ingress-nginx-controller)'
 evidence: kubectl describe networkpolicy pay
 shortest:

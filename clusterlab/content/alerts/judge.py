@@ -1,6 +1,6 @@
 """Judges a repair on a copy of the learner's lab: is service restored, and is anything left broken?"""
 
-import re
+from contextlib import suppress
 from functools import lru_cache
 
 from msgspec.structs import replace
@@ -10,6 +10,8 @@ from clusterlab.content.alerts.damage import Baseline, Damage
 from clusterlab.content.alerts.schema import Case
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.variants import fill
+from simulation.formats.regex import find_span
+from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.kube.limits import REQUEUE_BACKOFF_MAX
@@ -73,6 +75,10 @@ def describe_damage(case: Case, damage: Damage, language: str) -> str:
 
 
 def find_clues(case: Case, output: str) -> dict[str, tuple[int, int]]:
-    """Return where each clue first appears in a command's output."""
-    matches = {name: re.search(clue, output, re.MULTILINE) for name, clue in case.clues.items()}
-    return {name: found.span() for name, found in matches.items() if found}
+    """Return where each clue first appears in a command's output. One that takes too much work isn't found."""
+    found = {}
+    for name, clue in case.clues.items():
+        with suppress(BudgetExceeded), use_budget(Budget(limits.CLUE_WORK_MAX)):
+            if span := find_span(clue, output):
+                found[name] = span
+    return found

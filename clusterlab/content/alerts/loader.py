@@ -1,6 +1,7 @@
 """Reads an alert's folder, and builds the case for one of its causes and a seed."""
 
 import re
+from collections.abc import Iterable
 from itertools import product
 from pathlib import Path
 from typing import TypeVar
@@ -50,10 +51,13 @@ def _read(path: Path, wanted: type[Definition]) -> Definition:
     return found
 
 
-def build_case(folder: Path, seed: int) -> Case:
-    """Return the case for a cause's folder and a seed, or raise InvalidContent."""
+def build_case(folder: Path, seed: int, stored: Iterable[tuple[str, str]] = ()) -> Case:
+    """Return the case for a cause's folder and a seed, or raise InvalidContent.
+
+    stored: the values that the seed picked when a run started. They outlast changes to the cause's lists.
+    """
     alert, cause = read_alert(folder.parent), read_cause(folder)
-    variables = pick_variables(cause.cases, cause.choices, seed, folder.name)
+    variables = pick_variables(cause.cases, cause.choices, seed, folder.name) | dict(stored)
     cause = msgspec.convert(fill_all(msgspec.to_builtins(cause), variables), Cause)
     problems: list[Problem] = []
     files = read_manifests(folder.parent / ALERT_FILE, problems)
@@ -65,6 +69,7 @@ def build_case(folder: Path, seed: int) -> Case:
         alert=folder.parent.name,
         cause=folder.name,
         seed=seed,
+        variables=variables,
         lesson=cause.lesson,
         lab=alert.lab,
         files=files,

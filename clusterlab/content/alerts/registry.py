@@ -66,11 +66,11 @@ def cause_for(alert: str, seed: int) -> str:
 
 
 @lru_cache(maxsize=limits.CACHED_CASES_MAX)
-def load_case(alert: str, cause: str, seed: int) -> Case:
-    """Return a bundled case, or raise InvalidContent."""
+def load_case(alert: str, cause: str, seed: int, stored: tuple[tuple[str, str], ...] = ()) -> Case:
+    """Return a bundled case, with a run's stored values if it has any, or raise InvalidContent."""
     if cause not in _list_causes(alert):
         raise InvalidContent([Problem(alert, 0, f'The alert has no cause named "{cause}".')])
-    return build_case(ALERTS_DIR / alert / cause, seed)
+    return build_case(ALERTS_DIR / alert / cause, seed, stored)
 
 
 def _list_causes(alert: str) -> list[str]:

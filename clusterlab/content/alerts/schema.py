@@ -86,6 +86,7 @@ class Case(Record):
     alert: str
     cause: str
     seed: int
+    variables: dict[str, str]
     lesson: str
     lab: LabSetup
     files: dict[str, str]

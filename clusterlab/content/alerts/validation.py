@@ -1,12 +1,12 @@
 """Checks a case without playing it: the answer is among the choices, and every sentence is there."""
 
-import re
 from collections.abc import Iterator
 
 from clusterlab.content import limits
 from clusterlab.content.alerts.schema import INTACT, RESTORED, Case, CaseText
 from clusterlab.content.lessons.registry import course_folders
 from clusterlab.content.variants import PLACEHOLDER
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern, find_span
 from simulation.scenarios.script import ScriptError, is_wait, parse_script
 
 POWER_BUTTONS = ("power-on ", "power-off ")
@@ -21,9 +21,11 @@ def find_mistakes(case: Case) -> Iterator[str]:
     yield from _check_commands(case)
     for name, clue in case.clues.items():
         try:
-            re.compile(clue)
-        except re.error as problem:
+            find_span(clue, "")
+        except InvalidPattern as problem:
             yield f'The clue "{name}" is not a regular expression: {problem}.'
+        except UnsupportedPattern:
+            yield f'The clue "{name}" is too complex, or uses lookaround or a backreference.'
     for each in case.lazy:
         if each.loses not in (RESTORED, INTACT):
             yield f'A lazy fix loses "{RESTORED}" or "{INTACT}", not "{each.loses}".'

@@ -1,16 +1,21 @@
 """An alert from its start to its review, through the views, a real host and the real queue."""
 
 import json
+import re
 
 import pytest
 from django.test import Client
+from django.urls import URLResolver, get_resolver
 
 from clusterlab.accounts import ownership
+from clusterlab.classroom.live import lab_control
+from clusterlab.content.alerts.registry import load_case
+from clusterlab.labs.limits import BODY_BYTES_MAX
 from clusterlab.on_call import limits
 from clusterlab.on_call.models import Line
 from clusterlab.on_call.personal_data import export_investigations
 from clusterlab.practice import selection
-from clusterlab.runtime.models import Lab
+from clusterlab.runtime.models import Lab, Link
 from tests.support.server.candidate import TASK, Candidate
 from tests.support.server.on_call import Responder, link_to
 
@@ -26,6 +31,14 @@ def learner():
 
 def marks(review):
     return [each["marks"] for each in review["lines"]]
+
+
+def list_routes(patterns):
+    for each in patterns:
+        if isinstance(each, URLResolver):
+            yield from (f"{each.pattern}{route}" for route in list_routes(each.url_patterns))
+        else:
+            yield str(each.pattern)
 
 
 def pictures(steps):
@@ -188,6 +201,61 @@ def test_a_huge_output_is_stored_short_with_its_clue(learner):
     assert len(stored["output"]) < limits.STORED_OUTPUT_CHARACTERS_MAX
     assert [stored["output"][start:end][:4] for start, end in stored["clues"]] == ["app="]
     assert stored["at"] == line["at"]
+
+
+@pytest.mark.parametrize("kinds", ["all", "pods,services", "all -A"])
+def test_a_whole_cluster_as_json_is_stored_with_its_clue(learner, kinds):
+    line = learner.execute(f"kubectl get {kinds} -o json")
+    assert len(line["output"]) > BODY_BYTES_MAX
+
+    [stored] = learner.end(line).review()["lines"]
+
+    assert [stored["output"][start:end][:5] for start, end in stored["clues"]] == ['app":']
+
+
+def test_the_largest_line_that_the_page_sends_fits_in_a_request_and_is_stored_short(learner):
+    sizes = learner.client.get(learner.url).context["page"]["limits"]
+    line = {name: "\x01" * sizes[name] for name in ("text", "output")}
+
+    learner.end(learner.execute(LOOK) | line | {"shown": ["x" * 400] * sizes["shown"]})
+
+    stored = Line.objects.get()
+    assert len(stored.output) < 3 * limits.STORED_OUTPUT_CHARACTERS_MAX
+    assert 0 < len("".join(stored.shown)) <= limits.SHOWN_CHARACTERS_MAX
+
+
+def test_a_case_that_no_process_has_cached_is_loaded_outside_the_transaction(
+    learner, slow_work_in_transactions
+):
+    for act in (lambda: learner.enter(LOOK), lambda: learner.act("answer")):
+        load_case.cache_clear()
+        act()
+
+    assert not slow_work_in_transactions
+
+
+def test_every_route_of_a_free_lab_is_closed_until_the_answer(learner):
+    link = learner.investigation.link
+    routes = [each for each in list_routes(get_resolver().url_patterns) if each.startswith("lab/<")]
+    paths = [re.sub("<[^>]+>", "1", each.replace("<str:lab_id>", link.lab_id)) for each in routes]
+    page, *others = (f"/{each}?k={link.secret}" for each in sorted(paths))
+    viewer = link.lab.links.get(role=Link.VIEWER).secret
+
+    assert learner.client.get(page).url == learner.url
+    assert Client().get(page.replace(link.secret, viewer)).status_code == 302
+    assert {"why", "start-over"} < {each.rpartition("/")[2] for each in paths}
+    for path in others:
+        assert "explained the alert" in learner.client.post(path).json()["error"], path
+    learner.enter(LOOK).review()
+    assert learner.client.get(page).status_code == 200
+    learner.client.post(f"/lab/{link.lab_id}/start-over?k={link.secret}")
+    assert learner.investigation.link.lab_id == link.lab_id
+
+
+def test_an_instructor_can_visit_an_open_alerts_lab(learner):
+    link = lab_control.instructor_link(learner.investigation.link)
+
+    assert Client().get(f"/lab/{link.lab_id}?k={link.secret}").status_code == 200
 
 
 def test_bad_requests_get_an_error_that_says_what_is_wrong(learner):

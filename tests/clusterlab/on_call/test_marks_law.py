@@ -1,4 +1,7 @@
-"""A law on random investigations: each mark in the review agrees with what the lab's own history leads to."""
+"""A law on random investigations: each mark in the review agrees with what the lab's own history leads to.
+
+They have lines that overlap, a change in the editor, and an undo.
+"""
 
 import random
 import re
@@ -8,6 +11,7 @@ import pytest
 from clusterlab.content.alerts.registry import list_alerts
 from clusterlab.runtime.labs.history import load_history
 from simulation.kernel.units import MINUTE
+from simulation.lab.lab import END_OF_TIME
 from simulation.scenarios.runner import Runner, Snapshot
 from simulation.trace.history import History, Playback
 from tests.support.server.on_call import Responder, link_to
@@ -16,50 +20,101 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 CAUSES = [(alert.name, each.name) for alert in list_alerts() for each in alert.causes]
 READS = re.compile(r"kubectl (get|describe|logs|top|auth|rollout history) ")
 SEEDS = [1, 2, 3, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(4, 31))]
+UNDO = "undo"
+MANIFESTS = [
+    "{apiVersion: v1, kind: ConfigMap, metadata: {name: notes}}",
+    "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: nothing}}}",
+]
 
 
-def future_of(investigation, line, omitted=()):
-    """Replay the whole journal up to a line, leave the lab alone, and see whether the alert and its cause are gone."""
-    lab, case = investigation.link.lab, investigation.case
-    at = lab.journal.get(command_id=line.commands[-1]).at
-    start, journal = load_history(lab, lab.begins_at, at, 1_000)
-    kept = [each for each in journal if each.id not in omitted]
+def future_of(case, lab, last, omitted=()):
+    """Replay a lab's whole history up to a command, leave it alone, and see whether the alert and its cause are gone."""
+    root = lab
+    while root.parent:
+        root = root.parent
+    start, journal = load_history(lab, root.begins_at, END_OF_TIME, 1_000)
+    journal = journal[: [each.id for each in journal].index(last) + 1] if last else journal
+    at, kept = (
+        journal[-1].at if journal else root.begins_at,
+        [e for e in journal if e.id not in omitted],
+    )
     runner = Runner(Snapshot.take_uncompressed(Playback(History(start, kept)).play_to(at)).thaw())
     runner.lab.advance(at + 8 * MINUTE)
     is_restored = runner.wait_for(case.restored, MINUTE, case.holds)
     return is_restored, runner.value(case.fixed) is True
 
 
+def list_history(lab, opened_at):
+    return [each.id for each in load_history(lab, opened_at, END_OF_TIME, 1_000).journal]
+
+
+def investigate(learner, dice):
+    """Take random steps. Return them, and the lab that each line was entered in."""
+    case, opened_at = learner.investigation.case, learner.investigation.facts["opened_at"]
+    reads = [each for each in case.commands if READS.match(each)]
+    others = [each for each in case.commands if each not in reads]
+    manifest = dice.choice(MANIFESTS)
+    steps = [*dice.sample(reads, 2), *dice.sample(others, 2), case.evidence, manifest]
+    dice.shuffle(steps)
+    place = dice.randrange(3, len(steps) + 1)
+    steps[place:place] = case.repair
+    steps.insert(dice.randint(steps.index(manifest) + 1, len(steps)), UNDO)
+    running, labs = [], {}
+    for step in steps:
+        lab = learner.investigation.link.lab
+        if step == UNDO:
+            learner.state()
+            changes = [e for e in learner.investigation.lines.all() if e.is_standing_change]
+            history = list_history(lab, opened_at)
+            learner.undo()
+            last = max(history.index(each.commands[0]) for each in changes)
+            assert list_history(learner.investigation.link.lab, opened_at) == history[:last], steps
+            continue
+        line = learner.apply_in_editor(step) if step in MANIFESTS else learner.execute(step)
+        labs[line["key"]] = lab
+        # A change in the terminal may keep running while later lines end.
+        if line["commands"] and step not in MANIFESTS and dice.random() < 0.6:
+            running.append(line)
+            continue
+        learner.end(line)
+        if running and dice.random() < 0.5:
+            learner.end(running.pop())
+        dice.choice([learner.state, learner.save_checkpoint])()
+    while running:
+        learner.end(running.pop())
+    return steps, labs
+
+
 @pytest.mark.parametrize("seed", SEEDS)
 def test_each_mark_agrees_with_the_labs_history(seed):
     dice = random.Random(seed)
     learner = Responder(link_to(*dice.choice(CAUSES)))
-    case = learner.investigation.case
-    reads = [each for each in case.commands if READS.match(each)]
-    others = [each for each in case.commands if each not in reads]
-    lines = [*dice.sample(reads, 3), *dice.sample(others, 2), case.evidence]
-    dice.shuffle(lines)
-    place = dice.randrange(3, len(lines) + 1)
-    lines[place:place] = case.repair
 
-    review = learner.enter(*lines).review()
+    steps, labs = investigate(learner, dice)
 
-    investigation, last = learner.investigation, (False, False)
-    for line, told in zip(investigation.lines.all(), review["lines"], strict=True):
-        marks, where = set(told["marks"]), f"{case.cause}: {lines}: {told}"
+    review, investigation = learner.review(), learner.investigation
+    case, final = investigation.case, investigation.link.lab
+    standing = list_history(final, investigation.facts["opened_at"])
+    for line, marked in zip(investigation.lines.all(), review["lines"], strict=True):
+        marks, where = set(marked["marks"]), f"{case.cause}: {steps}: {marked}"
         has_clue = any(re.search(each, line.output, re.MULTILINE) for each in case.clues.values())
         assert ("clue" in marks) == has_clue, where
         if not line.commands:
             assert marks <= {"clue"}, where
             continue
-        before, last = future_of(investigation, line, line.commands), future_of(investigation, line)
-        pairs = list(zip(before, last, strict=True))
+        assert marked["is_undone"] == (line.commands[-1] not in standing), where
+        before, after = (
+            future_of(case, labs[line.key], line.commands[-1], each) for each in (line.commands, ())
+        )
+        pairs = list(zip(before, after, strict=True))
         if any(old < new for old, new in pairs):
             assert "repair" in marks, where
         if any(old > new for old, new in pairs):
             assert "harm" in marks, where
         if "no-help" in marks:
-            assert before == last, where
-        if "This ended the alert." in told["notes"]:
-            assert (before[0], last[0]) == (False, True), where
-    assert review["verdicts"]["restored"] == last[0], f"{case.cause}: {lines}"
+            assert before == after, where
+        if "This ended the alert." in marked["notes"]:
+            assert (before[0], after[0]) == (False, True), where
+    is_restored, is_fixed = future_of(case, final, None)
+    assert review["verdicts"]["restored"] == is_restored, f"{case.cause}: {steps}"
+    assert review["verdicts"]["intact"] <= is_fixed, f"{case.cause}: {steps}"

@@ -10,7 +10,10 @@ from django.test import Client
 
 from clusterlab.content.alerts.registry import cause_for
 from clusterlab.on_call.models import Investigation
+from clusterlab.on_call.state import LINE_LIMITS
 from clusterlab.runtime import keys
+from clusterlab.runtime.host import persistence
+from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.messaging import mailbox
 from simulation.lab import queries
@@ -48,38 +51,64 @@ class Responder:
         run_jobs("tasks")
         return self.act("poll")
 
-    def execute(self, text: str) -> dict[str, Any]:
-        """Run a line in the lab, and return what the page would store."""
+    def _hosted(self) -> HostedLab:
         lab = self.investigation.link.lab_id
         if lab not in self._host.labs:
             self._host._take(lab)
-        hosted = self._host.labs[lab]
-        said = queries.answer(hosted.universe, {"ask": "line", "line": text})
-        orders = (
-            [{"do": "kubectl", "argv": said["argv"]}] if said["waits"] else said.get("orders", [])
-        )
-        ids = [secrets.token_hex(4) for _ in orders]
+        return self._host.labs[lab]
+
+    def send(self, *orders: dict[str, Any]) -> list[str]:
+        """Have the lab run some commands, let a little time pass, and return their IDs."""
+        hosted, ids = self._hosted(), [secrets.token_hex(4) for _ in orders]
         for id, order in zip(ids, orders, strict=True):
-            mailbox.post(lab, mailbox.Message("command", id, "me", "", order))
+            mailbox.post(hosted.id, mailbox.Message("command", id, "me", "", order))
         if orders:
             self._host._serve([hosted])
         hosted.universe.advance(hosted.universe.now + LINE_MS)
-        keys.connection().set(keys.lab_time(lab), hosted.universe.now)
-        output = said["stdout"] + said["stderr"]
+        keys.connection().set(keys.lab_time(hosted.id), hosted.universe.now)
+        return ids
+
+    def save_checkpoint(self) -> None:
+        """Have the host store the lab, so that a later fork inherits the commands so far instead of copying them."""
+        persistence.write_checkpoint(self._host.storage, self._hosted())
+
+    def execute(self, text: str) -> dict[str, Any]:
+        """Run a line in the lab, and return what the page would store."""
+        said = queries.answer(self._hosted().universe, {"ask": "line", "line": text})
         if said["waits"]:
-            said = queries.answer(hosted.universe, {"ask": "session", "session": ids[0], "from": 0})
-            output = "\n".join(each["text"] for each in said["lines"])
-        place = {"key": secrets.token_hex(4), "lab": lab, "at": hosted.universe.now}
-        return place | {
-            "text": text,
-            "output": output,
-            "shown": said.get("shown", []),
-            "commands": ids,
-        }
+            return self._run_session(text, said["argv"])
+        ids = self.send(*said.get("orders", []))
+        return self._describe(text, said["stdout"] + said["stderr"], said.get("shown", []), ids)
+
+    def apply_in_editor(self, manifest: str) -> dict[str, Any]:
+        """Save a file and apply it, as the editor does, and return what the page would store."""
+        name = f"{secrets.token_hex(4)}.yaml"
+        self.send({"do": "save-file", "name": name, "text": manifest})
+        return self._run_session(f"kubectl apply -f {name}", ["kubectl", "apply", "-f", name])
+
+    def _run_session(self, text: str, argv: list[str]) -> dict[str, Any]:
+        [id] = self.send({"do": "kubectl", "argv": argv})
+        said = queries.answer(self._hosted().universe, {"ask": "session", "session": id, "from": 0})
+        output = "\n".join(each["text"] for each in said["lines"])
+        return self._describe(text, output, said.get("shown", []), [id])
+
+    def _describe(self, text: str, output: str, shown: list[str], ids: list[str]) -> dict[str, Any]:
+        output = output[: LINE_LIMITS["output"]]
+        line = {"text": text, "output": output, "shown": shown, "commands": ids}
+        return line | {"key": secrets.token_hex(4)} | self._place()
+
+    def _place(self) -> dict[str, Any]:
+        hosted = self._hosted()
+        return {"lab": hosted.id, "at": hosted.universe.now}
+
+    def end(self, line: dict[str, Any]) -> "Responder":
+        """Store a line that ends now, which may be long after it was executed."""
+        self.act("record", **line | self._place())
+        return self
 
     def enter(self, *lines: str) -> "Responder":
         for text in lines:
-            self.act("record", **self.execute(text))
+            self.end(self.execute(text))
         return self
 
     def undo(self) -> None:

@@ -9,11 +9,8 @@ import { LabSession } from "../../workspace/lab/session.ts";
 import type { Command } from "../../workspace/terminal/shell.ts";
 import type { Investigation } from "./investigation.ts";
 import { describeLine } from "./object-lines.ts";
-import type { Line, State } from "./types.ts";
+import type { Line, LineLimits, State } from "./types.ts";
 
-/** As in clusterlab/on_call/limits.py. */
-const OUTPUT_CHARACTERS_MAX = 200_000;
-const SHOWN_MAX = 1_000;
 const ignore = () => {};
 
 export class Desk {
@@ -32,6 +29,7 @@ export class Desk {
   constructor(
     readonly investigation: Investigation,
     lines: Line[],
+    readonly limits: LineLimits,
   ) {
     const { id, ws } = investigation.state.lab!;
     Object.assign(document.body.dataset, { lab: id, ws });
@@ -49,13 +47,16 @@ export class Desk {
         ended: (command, _, text = "") => {
           if (command.isTyped) lab.store.select(null);
           const line = { text: command.line, prompt: command.prompt, output: this.#collect(command, text) };
-          this.#record({ ...line, shown: [...command.shown].slice(0, SHOWN_MAX) }, command.orders);
+          this.#record({ ...line, shown: [...command.shown].slice(0, limits.shown) }, command.orders);
         },
       },
     });
     this.session.startSidePanel();
     this.session.tools.shown = "terminal";
-    if (investigation.state.phase === "open" && lines.length) this.#resume(lines);
+    if (investigation.state.phase !== "open") return;
+    // The lab may have changes whose lines never arrived.
+    investigation.act("check");
+    if (lines.length) this.#resume(lines);
   }
 
   get lab(): Lab {
@@ -106,7 +107,6 @@ export class Desk {
   }
 
   async #resume(lines: Line[]): Promise<void> {
-    this.investigation.act("check");
     const { screen } = await this.session.tools.loadTerminal();
     for (const { prompt, text, output } of lines) {
       screen.echo(prompt || "$ ", text);
@@ -118,7 +118,7 @@ export class Desk {
   #collect(command: Command, text: string): string {
     if ([...command.shown].some((id) => !this.shown.has(id))) this.shown = new Set([...this.shown, ...command.shown]);
     const output = (this.#outputs.get(command) ?? "") + (text && text.replace(/\n?$/, "\n"));
-    this.#outputs.set(command, output.slice(0, OUTPUT_CHARACTERS_MAX));
+    this.#outputs.set(command, output.slice(0, this.limits.output));
     return this.#outputs.get(command)!;
   }
 
@@ -127,7 +127,9 @@ export class Desk {
     const changes = commands.length && 1;
     this.hasLines = true;
     this.unsentChanges += changes;
-    await this.investigation.act("record", { ...line, ...place, output: line.output.toWellFormed(), commands });
+    const text = line.text.slice(0, this.limits.text).toWellFormed();
+    const output = line.output.slice(0, this.limits.output).toWellFormed();
+    await this.investigation.act("record", { ...line, ...place, text, output, commands });
     this.unsentChanges -= changes;
   }
 }

@@ -18,7 +18,7 @@ import { ReviewScreen } from "./review.tsx";
 import type { Page } from "./types.ts";
 import { Working } from "./working.tsx";
 
-const { url, share_url: shareUrl, alert, state, lines } = pageData<Page>("on-call");
+const { url, share_url: shareUrl, alert, limits, state, lines } = pageData<Page>("on-call");
 const investigation = new Investigation(url, state);
 const desk = signal<Desk>();
 const isProjected = signal(false);
@@ -45,7 +45,7 @@ function Screen(): VNode {
 }
 
 effect(() => {
-  if (investigation.state.lab) untracked(() => (desk.value ??= new Desk(investigation, lines)));
+  if (investigation.state.lab) untracked(() => (desk.value ??= new Desk(investigation, lines, limits)));
 });
 startPage(
   () => desk.value?.lab,

@@ -24,6 +24,9 @@ export interface Line {
   is_undone?: boolean;
 }
 
+/** How much of a line the server takes: characters of its text and its output, and objects that it showed. */
+export type LineLimits = Record<"text" | "output" | "shown", number>;
+
 export type Mark = "clue" | "no-help" | "relief" | "harm" | "repair";
 
 export interface MarkedLine extends Line {
@@ -86,6 +89,7 @@ export interface Page {
   url: string;
   share_url: string;
   alert: Alert;
+  limits: LineLimits;
   state: State;
   lines: Line[];
 }
