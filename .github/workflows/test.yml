@@ -106,4 +106,7 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
 
+      # One test installs from this checkout's Git URL, and Git refuses to clone another user's repository.
+      - run: chown -R root "$GITHUB_WORKSPACE"
+
       - run: make test-setup soak
