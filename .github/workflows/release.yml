@@ -31,7 +31,7 @@ jobs:
           trap 'kill $!' EXIT
           "$RUNNER_TEMP/venv/bin/python" -m tools.smoke http://localhost:8000
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: wheel
           path: dist/*.whl
@@ -60,7 +60,7 @@ jobs:
 
       - run: docker save --output ${{ matrix.arch }}.tar "$APP_IMAGE"
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: image-${{ matrix.arch }}
           path: ${{ matrix.arch }}.tar
@@ -78,7 +78,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
 
