@@ -7,8 +7,8 @@ PYTEST := $(BIN)/python -m pytest --dist=loadgroup --no-loadscope-reorder
 # tests/scheduler.py chooses the number of workers, and tests/lanes.py has the lanes.
 PARALLEL := -n auto --durations=12 $(if $(LANE),--lane $(LANE))
 ARGS ?=
-LOCK := --quiet --universal --python-version 3.11 --no-annotate --no-emit-index-url --no-emit-find-links
-PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
+RESOLUTION := --universal --python-version 3.11
+LOCK := --quiet $(RESOLUTION) --no-annotate --no-emit-index-url --no-emit-find-links
 
 # ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -121,13 +121,12 @@ fix: dev
 	$(BIN)/ruff format .
 	$(BIN)/python -m tools.lint_js --format
 
-# The .in files list direct dependencies, and the .txt files pin every package. The last step checks that
-# each supported platform has a prebuilt wheel for all of them.
-lock: export UV_CUSTOM_COMPILE_COMMAND = make lock
+# The .in files list direct dependencies, and the .txt files pin every package. Dependabot reads the
+# options from each file's header. uv's own header could also name a private index.
+lock: export UV_CUSTOM_COMPILE_COMMAND = make lock (uv pip compile $(RESOLUTION))
 lock: dev
 	@$(BIN)/pip install --quiet --disable-pip-version-check uv
 	$(BIN)/uv pip compile $(LOCK) requirements.in --output-file requirements.txt
 	$(BIN)/uv pip compile $(LOCK) requirements-dev.in --constraints requirements.txt --output-file requirements-dev.txt
 	$(BIN)/uv pip compile $(LOCK) tests/lms/requirements.in --output-file tests/lms/requirements.txt
-	for platform in $(PLATFORMS); do MACOSX_DEPLOYMENT_TARGET=15.0 $(BIN)/uv pip install --quiet --dry-run \
-		--reinstall --python $(BIN)/python --python-platform $$platform --only-binary :all: -r requirements.txt || exit; done
+	$(BIN)/python -m pytest -q tests/tools/test_prebuilt_packages.py

@@ -1,7 +1,6 @@
-# Dependabot doesn't use the options of `make lock`, so run that on a Python update before you merge it.
 version: 2
 updates:
-  - package-ecosystem: pip
+  - package-ecosystem: uv
     directories: [/, /tests/lms]
     schedule: {interval: weekly}
     groups:
@@ -23,6 +22,9 @@ updates:
     ignore:
       # Operators build this image themselves.
       - dependency-name: clusterlab
+      # Django has to support a Python series first.
+      - dependency-name: python
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
       # A new major version can't open an existing site's data directory.
       - dependency-name: postgres
         update-types: ["version-update:semver-major"]

@@ -193,14 +193,12 @@ def uv_settings(pip_config):
     return variables
 
 
-def install_with_uv(folder, requirements):
-    """Install the requirements and pip itself with uv. Return whether that worked."""
-    python = os.path.join(folder, "bin", "python")
-    has_pip = python if pip_version(python) else python_to_use()
+def prepare_uv(folder, has_pip):
+    """Return uv's path and its environment, installing it if needed. Return None if it wouldn't follow pip's settings."""
     has_config, config = run([has_pip, "-m", "pip", "config", "list"])
     settings = uv_settings(config) if has_config else None
     if settings is None:
-        return False
+        return None
     target = os.path.join(folder, "uv")
     uv = shutil.which("uv") or os.path.join(target, "bin", "uv")
     if not os.path.exists(uv):
@@ -218,9 +216,19 @@ def install_with_uv(folder, requirements):
         )
     # uv's own index variables would override pip's.
     env = {name: value for name, value in os.environ.items() if not re.match("UV_.*INDEX", name)}
+    return uv, {**env, **settings}
+
+
+def install_with_uv(folder, requirements):
+    """Install the requirements and pip itself with uv. Return whether that worked."""
+    python = os.path.join(folder, "bin", "python")
+    has_pip = python if pip_version(python) else python_to_use()
+    prepared = prepare_uv(folder, has_pip)
+    if prepared is None:
+        return False
+    uv, env = prepared
     pip = "pip==" + pip_version(has_pip)
-    argv = [uv, "pip", "install", "--python", python, "-r", requirements, pip]
-    return run(argv, {**env, **settings})[0]
+    return run([uv, "pip", "install", "--python", python, "-r", requirements, pip], env)[0]
 
 
 def install_with_pip(folder, requirements):

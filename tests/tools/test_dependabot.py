@@ -5,7 +5,7 @@ import yaml
 from tests.support.server.running import ROOT
 
 PINS = {
-    "pip": ("requirements*.txt", "tests/*/requirements.txt"),
+    "uv": ("requirements*.txt", "tests/*/requirements.txt"),
     "npm": ("package-lock.json", "tools/*/package-lock.json"),
     "docker": ("Dockerfile", "deploy/*/kustomization.yaml"),
     "docker-compose": ("compose.yaml",),
@@ -28,3 +28,12 @@ def test_dependabot_watches_exactly_the_folders_with_pins() -> None:
         for pattern in patterns
         for path in ROOT.glob(pattern)
     }
+
+
+def test_each_lock_files_header_has_the_options_that_dependabot_must_repeat() -> None:
+    sources = [*ROOT.glob("requirements*.in"), *ROOT.glob("tests/*/requirements.in")]
+
+    headers = [each.with_suffix(".txt").read_text().splitlines()[1] for each in sources]
+
+    assert headers
+    assert all("--universal --python-version 3.11" in each for each in headers)

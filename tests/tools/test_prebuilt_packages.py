@@ -1,0 +1,35 @@
+"""Nobody needs a compiler: the package index has a wheel for every pinned package."""
+
+import subprocess
+import sys
+
+import pytest
+
+from tests.support.server.running import ROOT
+from tools.environment import prepare_uv
+
+pytestmark = pytest.mark.slow
+
+PYTHONS = ("3.11", "3.12", "3.13", "3.14")
+PLATFORMS = ("x86_64-manylinux_2_28", "aarch64-manylinux_2_28", "aarch64-apple-darwin")
+
+
+@pytest.mark.parametrize("file", ["requirements.txt", "requirements-dev.txt"])
+def test_every_pin_has_a_wheel_for_each_supported_python_and_platform(file: str) -> None:
+    prepared = prepare_uv(sys.prefix, sys.executable)
+    if prepared is None:
+        pytest.skip("uv can't follow this machine's pip settings")
+    uv, environ = prepared
+    command = [uv, "pip", "install", "--quiet", "--dry-run", "--reinstall", "--only-binary=:all:"]
+    command += ["--python", sys.executable, "-r", str(ROOT / file)]
+
+    for python in PYTHONS:
+        for platform in PLATFORMS:
+            result = subprocess.run(
+                [*command, "--python-version", python, "--python-platform", platform],
+                env=environ | {"MACOSX_DEPLOYMENT_TARGET": "15.0"},
+                capture_output=True,
+                text=True,
+                check=False,
+            )
+            assert result.returncode == 0, f"Python {python} on {platform}: {result.stderr}"
