@@ -3,6 +3,9 @@
 import json
 import re
 
+from simulation.formats.limits import JSON_DEPTH_MAX
+
+STRING_OR_BRACKET = re.compile(r'"[^"\\]*+(?>(?:\\.[^"\\]*+)*)"?|([\[{])|([\]}])', re.DOTALL)
 NON_SPACE = re.compile(r"\S")
 GO_CONTEXTS = {
     "Expecting ':' delimiter": "after object key",
@@ -18,14 +21,28 @@ GO_CONTEXTS = {
 """The start of each Python error message, and the context that Go prints after the character."""
 
 
+def is_too_deep(text: str) -> bool:
+    """Return whether JSON text is nested too deeply to parse. It doesn't have to be valid."""
+    if text.count("[") + text.count("{") <= JSON_DEPTH_MAX:
+        return False
+    depth = 0
+    for match in STRING_OR_BRACKET.finditer(text):
+        depth += bool(match[1]) - bool(match[2])
+        if depth > JSON_DEPTH_MAX:
+            return True
+    return False
+
+
 def stream_to_yaml(text: str) -> str:
     """Convert a stream of JSON values, such as jq's output, into one YAML document per value."""
+    if is_too_deep(text):
+        return ""
     decoder = json.JSONDecoder(parse_int=str, parse_float=str)
     position, values = 0, []
     while match := NON_SPACE.search(text, position):
         try:
             position = decoder.raw_decode(text, match.start())[1]
-        except (json.JSONDecodeError, RecursionError):
+        except json.JSONDecodeError:
             return ""
         values.append(text[match.start() : position])
     return "\n---\n".join(values) if len(values) > 1 else ""
@@ -38,11 +55,17 @@ def find_json_error(text: str) -> tuple[str, int, int] | None:
     return _syntax_error(text)
 
 
+def json_value_error(text: str) -> str:
+    """Return Go's error for decoding a text, or "" if the text is JSON."""
+    error = _syntax_error(text)
+    message = re.sub(r"^json: (offset \d+: )?", "", error[0]) if error else ""
+    return message.replace("unexpected EOF", "unexpected end of JSON input")
+
+
 def json_object_error(text: str) -> str:
     """Return Go's error for decoding a text into a map, or "" if the text is a JSON object."""
-    if error := _syntax_error(text):
-        message = re.sub(r"^json: (offset \d+: )?", "", error[0])
-        return message.replace("unexpected EOF", "unexpected end of JSON input")
+    if error := json_value_error(text):
+        return error
     first = text.lstrip()[0]
     if first in "{n":
         return ""
@@ -51,6 +74,8 @@ def json_object_error(text: str) -> str:
 
 
 def _syntax_error(text: str) -> tuple[str, int, int] | None:
+    if is_too_deep(text):
+        return "json: exceeded max depth", 1, 1
     try:
         # Keep numbers as strings. A huge one is slow to convert, and isn't a syntax error.
         json.loads(text, parse_int=str, parse_float=str)
@@ -61,16 +86,15 @@ def _syntax_error(text: str) -> tuple[str, int, int] | None:
             position += 1
             while text[position : position + 1].isspace():
                 position += 1
+        line, column = text.count("\n", 0, position) + 1, position - text.rfind("\n", 0, position)
         if position >= len(text) or error.msg.startswith("Unterminated string"):
-            return "unexpected EOF", error.lineno, error.colno
+            return "unexpected EOF", line, column
         offset = len(text[: position + 1].encode())
         context = _go_error_context(error.msg, text[:position])
         message = (
             f"json: offset {offset}: invalid character {_quote_char(text[position])} {context}"
         )
-        return message, error.lineno, error.colno
-    except RecursionError:
-        return "json: exceeded max depth", 1, 1
+        return message, line, column
     return None
 
 
@@ -79,7 +103,7 @@ def _go_error_context(python_message: str, before: str) -> str:
         return "after array element" if _is_in_array(before) else "after object key:value pair"
     return next(
         (context for prefix, context in GO_CONTEXTS.items() if python_message.startswith(prefix)),
-        python_message,
+        "looking for beginning of value",
     )
 
 

@@ -31,6 +31,9 @@ billions."""
 MANIFEST_DEPTH_MAX = 60
 """Nesting depth of a manifest. The deepest API field is about 15 levels down."""
 
+JSON_DEPTH_MAX = 200
+"""Nesting depth of JSON text. The depth at which a parser gives up by itself depends on the host's Python."""
+
 PATTERN_DEPTH_MAX = 20
 """Nested groups in a regular expression. The parser recurses on each one."""
 CAPTURE_STATES_MAX = 500

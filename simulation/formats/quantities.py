@@ -36,7 +36,13 @@ def parse_quantity(text: str | int | float) -> Decimal:
             f'unable to parse quantity "{text}": quantities must match the regular expression '
             "'^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
         )
-    number, suffix = Decimal(match[1]), match[2] or ""
+    try:
+        return _scale(Decimal(match[1]), match[2] or "")
+    except (ValueError, ArithmeticError):
+        raise ValueError(f'unable to parse quantity "{text}"') from None
+
+
+def _scale(number: Decimal, suffix: str) -> Decimal:
     if suffix in BINARY_EXPONENTS:
         return _clamp(number * (1 << BINARY_EXPONENTS[suffix]))
     if suffix in DECIMAL_EXPONENTS:
@@ -44,7 +50,7 @@ def parse_quantity(text: str | int | float) -> Decimal:
     elif suffix[:1] in "eE":
         value = number.scaleb(int(suffix[1:]))
     else:
-        raise ValueError(f'unable to parse quantity "{text}"')
+        raise ValueError(suffix)
     return _clamp(value) if value.adjusted() > NUMBER_CHARACTERS_MAX else value
 
 

@@ -15,6 +15,8 @@ POSIX_ZONE = re.compile(
     r"<?((?<=<)[\w+-]{3,9}|[A-Za-z]{3,9})>?(?:([+-]?)(2[0-3]|[01]?\d)(?::([0-5]\d))?)?", re.ASCII
 )
 """A zone's abbreviation and its hours west of UTC, as in KST-9."""
+END_OF_DAY = re.compile(r"[0-9W-]{7,10}[^0-9W-]24")
+"""24:00 isn't a time in RFC 3339, but Python accepts it from 3.14 on."""
 
 
 class LocalTime(Record):
@@ -101,6 +103,8 @@ class Calendar:
     def instant_of(self, text: str) -> Instant:
         """Parse an RFC 3339 timestamp into an instant. Raise ValueError if it's invalid."""
         moment = datetime.fromisoformat(text.replace("Z", "+00:00"))
+        if END_OF_DAY.match(text):
+            raise ValueError(f"{text!r} has no valid hour")
         if moment.tzinfo is None:
             raise ValueError(f"{text!r} has no time zone")
         try:

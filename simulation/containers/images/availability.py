@@ -13,6 +13,7 @@ from simulation.containers.images.index import ImageIndex
 from simulation.containers.images.names import canonical_name
 from simulation.containers.images.profiles import Reference
 from simulation.containers.images.schema import ImageEntry
+from simulation.formats.addresses import is_global
 from simulation.kernel.messages import Message, phrase
 from simulation.kernel.records import Record
 
@@ -139,7 +140,7 @@ def _is_public(registry: str) -> bool:
     host = registry.lower().partition(":")[0]
     address = _ip_address(host)
     if address is not None:
-        return address.is_global
+        return is_global(address)
     return bool(PUBLIC_HOST.fullmatch(host)) and not RESERVED_HOST.fullmatch(host)
 
 

@@ -2,6 +2,7 @@
 
 import msgspec
 
+from simulation.formats.json_stream import is_too_deep
 from simulation.kernel.budget import charge_text
 from simulation.kernel.records import Record
 
@@ -37,8 +38,10 @@ def read_package_json(directory: str, text: str | None) -> PackageJson:
         )
     charge_text(text, 20)
     try:
+        if is_too_deep(text):
+            raise msgspec.DecodeError("JSON is nested too deeply")
         return msgspec.json.decode(text.encode(), type=PackageJson)
-    except (msgspec.DecodeError, RecursionError) as error:
+    except msgspec.DecodeError as error:
         raise ToolError(
             f"npm error code EJSONPARSE\nnpm error JSON.parse Invalid package.json: {error}"
         ) from None

@@ -6,16 +6,11 @@ well-known calls. Every other value is unknown, and every other call marks the r
 
 import ast
 import re
-import warnings
 from collections.abc import Sequence
-from functools import lru_cache, partial
+from functools import partial
 
 from simulation.containers import packages
-from simulation.containers.languages.limits import (
-    SOURCE_CHARACTERS_MAX,
-    SOURCE_DEPTH_MAX,
-    SOURCES_CACHED_MAX,
-)
+from simulation.containers.languages.limits import SOURCE_DEPTH_MAX
 from simulation.containers.languages.program import (
     ANY,
     FASTAPI,
@@ -37,7 +32,7 @@ from simulation.containers.languages.program import (
     to_json,
     to_text,
 )
-from simulation.kernel.budget import allow_slice
+from simulation.containers.languages.python_parser import parse
 from simulation.kernel.records import Record
 from simulation.kernel.units import HOUR, SECOND
 
@@ -67,14 +62,6 @@ HARMLESS = re.compile(
 )
 """Calls that can't fail or change a response."""
 SURROGATE = re.compile(r"[\ud800-\udfff]")
-GRAMMAR = (3, 11)
-# Before Python 3.11.5, a possessive repeat of this group ends in the wrong place (gh-106052).
-NESTED_QUOTES = re.compile(r"""\b[fF](["'])(?>(?:[^"'{\n]|\{[^}"'\n]*+\})*)\{[^{}"'\n]*+\1""")
-"""An f-string that reuses its own quotes, which parsers from 3.12 on accept in any grammar."""
-NEWER_SYNTAX = re.compile(
-    r"\b[rR]?[fFtT][rR]?[\"']|^\s*(?:type \w|(?:def|class) \w+\[|except \w+,)"
-)
-"""Lines that may be valid in a later Python than the one that runs the lab."""
 
 
 class Symbol(Record):
@@ -128,21 +115,6 @@ def _may_provide(package: str, module: str) -> bool:
     return LIBRARIES[module] in package or module in DEPENDENCIES.get(package, LIBRARIES)
 
 
-@lru_cache(maxsize=SOURCES_CACHED_MAX)
-def _parse(text: str) -> ast.Module | SyntaxError | None:
-    if len(text) > SOURCE_CHARACTERS_MAX or NESTED_QUOTES.search(text):
-        return None
-    allow_slice(len(text))
-    try:
-        with warnings.catch_warnings(action="ignore"):
-            return ast.parse(text, feature_version=GRAMMAR)
-    except SyntaxError as error:
-        may_be_newer_syntax = NEWER_SYNTAX.search(error.text or "") or "f-string" in error.msg
-        return None if may_be_newer_syntax else error.with_traceback(None)
-    except (MemoryError, RecursionError, ValueError):
-        return None
-
-
 class Analyzer:
     """An abstract interpreter for one module."""
 
@@ -157,7 +129,7 @@ class Analyzer:
 
     def run(self) -> None:
         """Analyze the module until it ends or blocks. Raise Exit if it exits, or TooComplex."""
-        tree = _parse(self.text)
+        tree = parse(self.text)
         if tree is None:
             raise TooComplex
         if isinstance(tree, SyntaxError):

@@ -41,6 +41,9 @@ STEADY_TIME_MAX: Duration = 10 * MINUTE
 PYTHON_STEPS_MAX = 10_000
 """Statements that `python -c` runs. A longer program's result is treated as unknown."""
 
+PYTHON_DEPTH_MAX = 100
+"""Nested statements and expressions in `python -c`. The host's own recursion limit depends on its version."""
+
 PYTHON_VALUE_MAX = 10**15
 """The largest integer in `python -c`, because arithmetic on huge numbers is slow."""
 

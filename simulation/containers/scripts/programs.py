@@ -3,10 +3,10 @@
 import re
 from collections.abc import Callable, Sequence
 from itertools import pairwise
-from urllib.parse import urlsplit
 
 from simulation.containers.apps.protocol import PollingRequest
 from simulation.containers.images.contents import distributions
+from simulation.formats.addresses import split_url
 from simulation.shell.coreutils.dd import ENDLESS_DEVICES
 
 SHELLS = ("ash", "bash", "dash", "sh")
@@ -142,7 +142,7 @@ def requested_url(words: Sequence[str]) -> PollingRequest | None:
     operands = [word for word in words[1:] if not word.startswith(("-", "/"))]
     urls = [word for word in operands if "://" in word] or [f"http://{w}" for w in operands[-1:]]
     try:
-        url = urlsplit(urls[0] if urls else "")
+        url = split_url(urls[0] if urls else "")
         port = url.port or HTTP_PORT
     except ValueError:
         return None

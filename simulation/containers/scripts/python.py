@@ -3,15 +3,23 @@
 The code is never passed to the real Python. Only the constructs listed here are supported, and every value has a
 limit. That covers typical Job examples: read a variable, print, sleep and exit with a code. One Perl one-liner is
 supported too: the digits of π from the first Job in the Kubernetes documentation.
+
+Errors are worded here, as Python 3.12 words them, because the host's wording depends on its version. Any other
+error only has a name.
 """
 
 import ast
 import operator
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sized
 from typing import Any
 
-from simulation.containers.scripts.limits import PYTHON_STEPS_MAX, PYTHON_VALUE_MAX
+from simulation.containers.languages.python_parser import parse
+from simulation.containers.scripts.limits import (
+    PYTHON_DEPTH_MAX,
+    PYTHON_STEPS_MAX,
+    PYTHON_VALUE_MAX,
+)
 from simulation.kernel.budget import charge, charge_characters, charge_value
 from simulation.kernel.units import SECOND, Duration
 
@@ -33,6 +41,11 @@ COMPARISONS: dict[type, Callable[[Any, Any], Any]] = {
     ast.In: lambda item, items: item in items,
     ast.NotIn: lambda item, items: item not in items,
 }
+ORDER_SYMBOLS: dict[type, str] = {ast.Lt: "<", ast.LtE: "<=", ast.Gt: ">", ast.GtE: ">="}
+ZERO_DIVISIONS: dict[type, str] = {
+    ast.FloorDiv: "integer division or modulo by zero",
+    ast.Mod: "integer modulo by zero",
+}
 MODULES = ("os", "sys", "time")
 PERL_PI = re.compile(r"print\s+bpi\(\s*([0-9]{1,4})\s*\)")
 
@@ -42,11 +55,15 @@ class UnsupportedCode(Exception):
 
 
 class ProgramExit(Exception):
-    """Raised by `sys.exit`, and by an uncaught exception in the program."""
+    """Raised by `sys.exit`."""
 
     def __init__(self, code: int) -> None:
         super().__init__(code)
         self.code = code
+
+
+class _ProgramError(Exception):
+    """An uncaught exception in the program. The arguments are its name and its message."""
 
 
 class _LoopControl(Exception):
@@ -77,10 +94,9 @@ def run_inline_code(
     if "-c" not in words[1:-1]:
         raise UnsupportedCode
     charge(sum(map(len, words)) * 4)
-    try:
-        program = ast.parse(words[words.index("-c") + 1])
-    except (SyntaxError, ValueError, RecursionError, MemoryError):
-        raise UnsupportedCode from None
+    program = parse(words[words.index("-c") + 1])
+    if not isinstance(program, ast.Module):
+        raise UnsupportedCode
     try:
         _Interpreter(env, output, sleep).run_block(program.body)
     except ProgramExit as exited:
@@ -88,8 +104,11 @@ def run_inline_code(
     except _LoopControl:
         # `break` or `continue` outside a loop is a syntax error that ast.parse doesn't report.
         raise UnsupportedCode from None
+    except _ProgramError as error:
+        output(_traceback(*error.args).encode(errors="replace").decode())
+        return 1
     except (TypeError, ValueError, LookupError, ArithmeticError) as error:
-        output(_traceback(type(error).__name__, str(error).encode(errors="replace").decode()))
+        output(_traceback(type(error).__name__, ""))
         return 1
     except RecursionError:
         raise UnsupportedCode from None
@@ -100,9 +119,8 @@ def find_import_error(words: tuple[str, ...], is_missing: Callable[[str], bool])
     """Return the traceback of a `python -c` that starts by importing a missing module, or an empty string."""
     if not words[0].rpartition("/")[2].startswith("python") or "-c" not in words[1:-1]:
         return ""
-    try:
-        program = ast.parse(words[words.index("-c") + 1])
-    except (SyntaxError, ValueError, RecursionError, MemoryError):
+    program = parse(words[words.index("-c") + 1])
+    if not isinstance(program, ast.Module):
         return ""
     for node in program.body:
         if not isinstance(node, ast.Import | ast.ImportFrom):
@@ -120,6 +138,47 @@ def find_import_error(words: tuple[str, ...], is_missing: Callable[[str], bool])
 
 def _traceback(name: str, text: str) -> str:
     return f"Traceback (most recent call last):\n{name}{': ' if text else ''}{text}\n"
+
+
+def _type_error(text: str, *values: object) -> _ProgramError:
+    """Return a TypeError. Each `{}` in the text is the name of a value's type."""
+    return _ProgramError("TypeError", text.format(*(type(value).__name__ for value in values)))
+
+
+def _require_number(value: object, kinds: tuple[type, ...]) -> None:
+    if not isinstance(value, kinds):
+        raise _type_error("'{}' object cannot be interpreted as an integer", value)
+
+
+def _int(value: Any = 0, /, *rest: int, **options: int) -> int:
+    """Implement `int`."""
+    if value is None or isinstance(value, list | range):
+        text = "int() argument must be a string, a bytes-like object or a real number, not '{}'"
+        raise _type_error(text, value)
+    try:
+        return int(value, *rest, **options)
+    except ValueError:
+        base = rest[0] if rest else options.get("base", 10)
+        text = f"invalid literal for int() with base {base}: {value!r:.200}"
+        raise _ProgramError("ValueError", text) from None
+
+
+def _len(value: object, /) -> int:
+    """Implement `len`."""
+    if not isinstance(value, Sized):
+        raise _type_error("object of type '{}' has no len()", value)
+    return len(value)
+
+
+def _compare(op: type, left: object, right: object) -> object:
+    """Apply a comparison operator."""
+    try:
+        return COMPARISONS[op](left, right)
+    except TypeError:
+        if op not in ORDER_SYMBOLS:
+            raise
+        text = f"'{ORDER_SYMBOLS[op]}' not supported between instances of '{{}}' and '{{}}'"
+        raise _type_error(text, left, right) from None
 
 
 def _pi(digits: int) -> str:
@@ -149,11 +208,11 @@ class _Interpreter(ast.NodeVisitor):
     ) -> None:
         self.env, self.output, self.sleep = env, output, sleep
         self.variables: dict[str, Any] = {"True": True, "False": False}
-        self.steps = 0
+        self.steps = self.depth = 0
         self.functions: dict[str, Callable[..., Any]] = {
             "exit": self.exit,
-            "int": int,
-            "len": len,
+            "int": _int,
+            "len": _len,
             "os.environ.get": env.get,
             "os.getenv": env.get,
             "print": self.print,
@@ -161,7 +220,7 @@ class _Interpreter(ast.NodeVisitor):
             "range": self.range,
             "str": str,
             "sys.exit": self.exit,
-            "time.sleep": lambda seconds: sleep(int(seconds * SECOND)),
+            "time.sleep": self.time_sleep,
         }
 
     def write(self, text: str) -> None:
@@ -181,8 +240,15 @@ class _Interpreter(ast.NodeVisitor):
         charge_characters(len(sep) * len(values))
         self.write(str.join(sep, map(str, values)) + end)
 
+    def time_sleep(self, seconds: float, /) -> None:
+        """Implement `time.sleep`."""
+        _require_number(seconds, (int, float))
+        self.sleep(int(seconds * SECOND))
+
     def range(self, *numbers: int) -> range:
         """Implement `range`, with a limit on its length."""
+        for number in numbers:
+            _require_number(number, (int,))
         values = range(*numbers)
         if len(values) > PYTHON_STEPS_MAX:
             raise UnsupportedCode
@@ -207,7 +273,13 @@ class _Interpreter(ast.NodeVisitor):
     def visit(self, node: ast.AST) -> Any:
         """Run a statement or evaluate an expression."""
         charge(25 if isinstance(node, ast.Call | ast.Subscript) else 2)
-        value = super().visit(node)
+        if self.depth >= PYTHON_DEPTH_MAX:
+            raise UnsupportedCode
+        self.depth += 1
+        try:
+            value = super().visit(node)
+        finally:
+            self.depth -= 1
         if isinstance(value, str | list):
             charge_value([value])
         return value
@@ -238,7 +310,10 @@ class _Interpreter(ast.NodeVisitor):
         self.variables[target.id] = value
 
     def visit_For(self, node: ast.For) -> None:
-        for each in self.visit(node.iter):
+        values = self.visit(node.iter)
+        if not isinstance(values, Iterable):
+            raise _type_error("'{}' object is not iterable", values)
+        for each in values:
             self.assign(node.target, each)
             if self.run_iteration(node.body):
                 return
@@ -268,8 +343,7 @@ class _Interpreter(ast.NodeVisitor):
         values = [self.visit(arg) for arg in call.args] if call is not None else []
         if kind.id == "SystemExit":
             self.exit(*values)
-        self.write(_traceback(kind.id, ", ".join(map(str, values))))
-        raise ProgramExit(1)
+        raise _ProgramError(kind.id, ", ".join(map(str, values)))
 
     def visit_Pass(self, node: ast.Pass) -> None:
         return
@@ -307,7 +381,10 @@ class _Interpreter(ast.NodeVisitor):
     def visit_Subscript(self, node: ast.Subscript) -> Any:
         if ast.unparse(node.value) != "os.environ":
             raise UnsupportedCode
-        return self.env[self.visit(node.slice)]
+        name = self.visit(node.slice)
+        if name not in self.env:
+            raise _ProgramError("KeyError", repr(name))
+        return self.env[name]
 
     def visit_Call(self, node: ast.Call) -> Any:
         call = self.functions.get(ast.unparse(node.func))
@@ -331,7 +408,7 @@ class _Interpreter(ast.NodeVisitor):
             right = self.visit(comparator)
             if type(op) not in COMPARISONS:
                 raise UnsupportedCode
-            if not COMPARISONS[type(op)](left, right):
+            if not _compare(type(op), left, right):
                 return False
             left = right
         return True
@@ -342,6 +419,8 @@ class _Interpreter(ast.NodeVisitor):
         are_strings = isinstance(left, str) and isinstance(right, str) and isinstance(op, ast.Add)
         if type(op) not in BINARY_OPERATORS or not (are_numbers or are_strings):
             raise UnsupportedCode
+        if right == 0 and type(op) in ZERO_DIVISIONS:
+            raise _ProgramError("ZeroDivisionError", ZERO_DIVISIONS[type(op)])
         result = BINARY_OPERATORS[type(op)](left, right)
         if are_numbers and abs(result) > PYTHON_VALUE_MAX:
             raise UnsupportedCode

@@ -83,7 +83,10 @@ NestedLines = list[tuple[tuple[str, ...], "NestedLines"]]
 
 def parse_corefile(text: str) -> tuple[ServerBlock, ...]:
     """Return a Corefile's server blocks. Raise ValueError if CoreDNS couldn't parse it."""
-    words = (tuple(shlex.split(line, comments=True)) for line in text.splitlines())
+    try:
+        words = [tuple(shlex.split(line, comments=True)) for line in text.splitlines()]
+    except ValueError:
+        raise ValueError("unterminated quote or escape") from None
     return tuple(
         ServerBlock(
             tuple(map(_zone, zones)),

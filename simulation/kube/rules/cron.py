@@ -4,6 +4,7 @@ Follows robfig/cron, which Kubernetes uses, and pkg/controller/cronjob/utils.go.
 runs in the missing hour are skipped. When they move back, the hour occurs twice.
 """
 
+import math
 import re
 from functools import cache
 
@@ -56,7 +57,7 @@ def parse_schedule(text: str) -> Schedule:
     """Parse a schedule that the API server has accepted."""
     if text.startswith("@every "):
         spans = EVERY.findall(text.removeprefix("@every "))
-        total = int(sum(float(number) * DURATION_UNITS[unit] for number, unit in spans))
+        total = int(math.fsum(float(number) * DURATION_UNITS[unit] for number, unit in spans))
         return Schedule(every=max(total // SECOND * SECOND, SECOND))
     words = DESCRIPTORS.get(text, text).split()
     minutes, hours, days, months, weekdays = (

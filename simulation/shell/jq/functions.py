@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 from urllib.parse import quote
 
+from simulation.formats.json_stream import is_too_deep
 from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.messages import message
 from simulation.shell.jq.interpreter import (
@@ -371,8 +372,10 @@ def _type_selector(*kinds: str) -> Call:
 def _from_json(value: Any) -> Any:
     try:
         charge(len(require_string(value, "fromjson")))
+        if is_too_deep(value):
+            raise ValueError
         return json.loads(value)
-    except (ValueError, RecursionError):
+    except ValueError:
         raise JqError(f"{json_preview(value)} (while parsing '{str(value)[:40]}')") from None
 
 

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from simulation.containers import docker_networks
 from simulation.containers.apps import protocol
 from simulation.containers.apps.protocol import AppResponse, Call, Reply
+from simulation.formats.addresses import is_global
 from simulation.kernel.messages import phrase
 from simulation.kube.network.dns.pod_config import UPSTREAM_NAMESERVER
 from simulation.kube.network.hops import Request, Trace
@@ -89,7 +90,7 @@ class ContainerClient:
         """Raise NotSimulatedError for a host on the internet that a real container could reach."""
         is_address = docker_networks.is_ip_address(host)
         is_public = (
-            IPv4Address(host).is_global
+            is_global(IPv4Address(host))
             if is_address
             else SITE.search(host) and not self.resolve(host)
         )

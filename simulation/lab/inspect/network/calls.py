@@ -14,7 +14,13 @@ from simulation.lab.inspect.network.path import explain_trace, find_failed_hop
 from simulation.lab.workloads import row_key
 from simulation.terminal.programs.urls import PORTS
 
-STATUS_PHRASES = {each.value: each.phrase for each in HTTPStatus}
+STATUS_PHRASES = {each.value: each.phrase for each in HTTPStatus} | {
+    # Python 3.13 renamed these, following RFC 9110.
+    413: "Content Too Large",
+    414: "URI Too Long",
+    416: "Range Not Satisfiable",
+    422: "Unprocessable Content",
+}
 EXPLANATION_WORK = 100
 
 

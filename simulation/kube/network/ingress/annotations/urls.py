@@ -1,7 +1,6 @@
 """Parser for URLs in Ingress annotations. Invalid URLs are ignored."""
 
-from urllib.parse import urlsplit
-
+from simulation.formats.addresses import split_url
 from simulation.kernel.records import Record
 
 PORTS = {"http": 80, "https": 443}
@@ -21,7 +20,7 @@ class Url(Record):
 def parse_url(text: str) -> Url | None:
     """Return the parts of a URL, or None if it's invalid."""
     try:
-        parts = urlsplit(text)
+        parts = split_url(text)
         host, port = parts.hostname or "", parts.port
     except ValueError:
         return None
