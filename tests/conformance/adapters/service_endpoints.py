@@ -4,7 +4,7 @@ from typing import Any
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.defaults.objects import with_defaults
-from simulation.kube.api.validation.networking import validate_session_affinity
+from simulation.kube.api.validation.services import validate_session_affinity
 from simulation.kube.controllers.endpointslice.controller import (
     build_endpoints,
     find_target_port,

@@ -25,6 +25,7 @@ from simulation.kube.api.validation import (
     networking,
     persistent_volumes,
     resource_quotas,
+    services,
     signing_requests,
     storage,
 )
@@ -199,7 +200,7 @@ _CHECKS: dict[str, Callable[[dict[str, Any]], ErrorList]] = {
     "RoleBinding": config_and_policy.validate_role_binding,
     "RuntimeClass": cluster_objects.validate_runtime_class,
     "Secret": config_and_policy.validate_secret,
-    "Service": networking.validate_service,
+    "Service": services.validate_service,
     "ServiceCIDR": networking.validate_service_cidr,
     "StatefulSet": apps.validate_stateful_set,
     "StorageClass": storage.validate_storage_class,
