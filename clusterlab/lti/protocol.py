@@ -5,6 +5,7 @@ nonce. launch_views.py does that part.
 """
 
 import json
+import ssl
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from http import HTTPStatus
@@ -47,6 +48,13 @@ MALFORMED = (
 REFUSALS = {401: "unauthorized", 403: "forbidden", 404: "not-found", 409: "conflict"}
 
 
+def _openssl_reason(error: BaseException) -> str:
+    """Return why OpenSSL refused a connection. Both requests and urllib3 wrap its error in their own."""
+    while not isinstance(error, ssl.SSLError) and (cause := error.__cause__ or error.__context__):
+        error = cause
+    return getattr(error, "verify_message", None) or getattr(error, "reason", None) or str(error)
+
+
 class _Session(requests.Session):
     """Only uses https, follows no redirects, and limits each response's time and size."""
 
@@ -63,8 +71,9 @@ class _Session(requests.Session):
                     body += chunk
                     if clock.monotonic() > deadline or len(body) > limits.RESPONSE_BYTES_MAX:
                         raise Failure("unreachable", addresses.https_origin(response.url))
-        except requests.exceptions.SSLError:
-            raise Failure("certificate", addresses.https_origin(str(request.url))) from None
+        except requests.exceptions.SSLError as error:
+            origin = addresses.https_origin(str(request.url))
+            raise Failure("certificate", f"{origin} ({_openssl_reason(error)})") from None
         except (requests.RequestException, urllib3.exceptions.HTTPError):
             raise Failure("unreachable", addresses.https_origin(str(request.url))) from None
         if response.is_redirect:

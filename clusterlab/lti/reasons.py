@@ -100,7 +100,7 @@ REASONS = {
         "ClusterLab got no response from %(detail)s. Check that the LMS is running, and that no firewall blocks the ClusterLab server."
     ),
     "certificate": gettext_noop(
-        "ClusterLab couldn’t verify the HTTPS certificate of %(detail)s. Check that it’s valid and includes its chain. For a private certificate authority, set REQUESTS_CA_BUNDLE on the ClusterLab server."
+        "ClusterLab couldn’t verify the HTTPS certificate of %(detail)s. Check that it’s valid and includes its chain. For a private certificate authority, set REQUESTS_CA_BUNDLE on the ClusterLab server, and check that the authority’s certificate has a key usage extension."
     ),
     "redirect": gettext_noop(
         "The LMS redirected ClusterLab to %(detail)s, and ClusterLab doesn’t follow redirects. Check that the platform’s URLs on ClusterLab’s LMS connections page are correct and don’t require signing in."

@@ -23,7 +23,7 @@ LMS_HOST, TOOL_HOST, OTHER_HOST = "lms.test", "clusterlab.test", "elsewhere.test
 class Certificates:
     """`authority` is the file to trust. `server` holds a key and a certificate for all of the test sites."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, *, has_key_usage: bool = True) -> None:
         self.authority, self.server = folder / "authority.pem", folder / "server.pem"
         authority_key, key = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
         now = datetime.now(UTC)
@@ -50,11 +50,9 @@ class Certificates:
                 )
             return builder.sign(authority_key, hashes.SHA256()).public_bytes(Encoding.PEM)
 
-        signs_certificates = x509.KeyUsage(*[False] * 5, True, *[False] * 3)
+        usage = [x509.KeyUsage(*[False] * 5, True, *[False] * 3)] if has_key_usage else []
         self.authority.write_bytes(
-            issue(
-                "Test authority", authority_key, x509.BasicConstraints(True, 0), signs_certificates
-            )
+            issue("Test authority", authority_key, x509.BasicConstraints(True, None), *usage)
         )
         names = [
             *map(x509.DNSName, (LMS_HOST, TOOL_HOST, OTHER_HOST)),

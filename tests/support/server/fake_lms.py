@@ -167,8 +167,9 @@ class Lms:
 
 
 @pytest.fixture(name="lms")
-def small_lms(db, tmp_path, monkeypatch):
-    certificates, tls = Certificates(tmp_path), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+def small_lms(db, tmp_path, monkeypatch, request):
+    certificates = Certificates(tmp_path, **getattr(request, "param", {}))
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(certificates.server)
     for name, value in certificates.environ.items():
         monkeypatch.setenv(name, value)
