@@ -303,10 +303,10 @@ def _check_port(host: str, port: int) -> None:
 
 def _explain_bind_error(host: str, port: int, problem: OSError) -> str:
     if problem.errno == errno.EADDRINUSE:
-        return (
-            f"Port {port} on {host} is already in use ({problem.strerror}). "
-            f"Try another port: {start_command(PORT=str(port + 1 if port < 65535 else 8000))}"
-        )
+        text = f"Port {port} on {host} is already in use ({problem.strerror})."
+        if spare_port := addresses.find_spare_port(host):
+            return f"{text} Try another port: {start_command(PORT=str(spare_port))}"
+        return f"{text} Set PORT to a free one."
     if problem.errno == errno.EACCES:
         return f"Port {port} requires root ({problem.strerror}). Choose a port above 1023."
     return f"HOST must be an address of this machine, not {host!r} ({problem.strerror})."

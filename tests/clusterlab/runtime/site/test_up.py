@@ -209,6 +209,17 @@ def test_a_second_site_is_offered_a_port_that_the_first_does_not_use(
         _lock_state_folder("127.0.0.1", used, is_shared=False)
 
 
+def test_the_port_that_is_offered_for_a_taken_one_is_free(monkeypatch: pytest.MonkeyPatch) -> None:
+    used, spare = free_port(), free_port()
+    monkeypatch.setattr(addresses, "SPARE_PORTS", [used, spare])
+
+    with socket.create_server(("127.0.0.1", used)):
+        said = _explain_bind_error("127.0.0.1", used - 1, OSError(errno.EADDRINUSE, "In use"))
+
+    assert "Try another port: " in said
+    assert f"PORT={spare} " in said
+
+
 @pytest.mark.slow
 def test_a_port_that_is_taken_is_said_plainly(tmp_path: Path) -> None:
     with socket.socket() as taken:
@@ -252,7 +263,7 @@ def test_how_many_processes_run_labs_is_a_number(
 @pytest.mark.parametrize(
     ("number", "said"),
     [
-        (errno.EADDRINUSE, "Try another port: HOST=here PORT=81 make run"),
+        (errno.EADDRINUSE, "Set PORT to a free one"),
         (errno.EACCES, "Choose a port above 1023"),
         (errno.EADDRNOTAVAIL, "HOST must be an address of this machine, not 'here'"),
     ],
@@ -260,8 +271,7 @@ def test_how_many_processes_run_labs_is_a_number(
 def test_a_port_that_cannot_be_used_is_said_with_what_to_do(
     monkeypatch: pytest.MonkeyPatch, number: int, said: str
 ) -> None:
-    monkeypatch.setenv("HOST", "here")
-    monkeypatch.setenv("PORT", "80")
+    monkeypatch.setattr(addresses, "SPARE_PORTS", [])
 
     assert said in _explain_bind_error("here", 80, OSError(number, os.strerror(number)))
 
