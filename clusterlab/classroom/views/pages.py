@@ -55,7 +55,8 @@ def render_screen(
         "title": told["title"],
         "name": member.name if member else "",
         "join": join,
-        "how": join_url.lan_setup_hint(),
+        # The hint shows the server's settings, which only staff may see.
+        "how": join_url.lan_setup_hint() if role in (INSTRUCTOR, ASSISTANT) else "",
         "state": with_timestamp(state.build_states(room, sheet)[role]),
     }
     context = {

@@ -145,6 +145,18 @@ def test_the_console_sends_a_signed_out_visitor_to_sign_in_whether_or_not_it_exi
         assert a_browser().get(path).url == f"/teach/enter?next={path}"
 
 
+def test_only_the_console_gets_the_servers_settings(
+    cast: Cast, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("CLUSTERLAB_LESSONS", "/home/kim/lessons")
+    path = f"/class/{cast.room.id}"
+
+    assert "/home/kim" in cast.browsers["instructor"].get(f"{path}/console").text
+    page = cast.browsers["learner"].get(path)
+    assert page.status_code == 200
+    assert "/home/kim" not in page.text
+
+
 def test_opening_teach_or_the_console_extends_the_session(cast: Cast) -> None:
     for path in ("/teach", f"/class/{cast.room.id}/console"):
         Session.objects.update(expire_date=timezone.now() + timedelta(hours=1))

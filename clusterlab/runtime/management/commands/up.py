@@ -44,7 +44,7 @@ from clusterlab.runtime.site.workers import (
     count_cores,
 )
 from clusterlab.settings import broker_url
-from clusterlab.start_command import start_command
+from clusterlab.start_command import remember_given_settings, start_command
 
 READY_S = 180.0
 """A busy old machine can take two minutes to start. A child process that exits is noticed immediately."""
@@ -85,6 +85,7 @@ class Command(BaseCommand):
         host = os.environ.get("HOST", "127.0.0.1")
         port, hosts, web_workers = _port(), _host_workers(), _web_workers()
         _heavy_workers()
+        remember_given_settings()
         os.environ["CLUSTERLAB_STATE"] = str(settings.STATE_DIR)
         if settings.LESSONS_DIR is not None:
             os.environ["CLUSTERLAB_LESSONS"] = str(settings.LESSONS_DIR)

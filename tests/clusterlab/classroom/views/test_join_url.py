@@ -6,6 +6,7 @@ import pytest
 from django.test import RequestFactory
 
 from clusterlab.classroom.views import join_url
+from clusterlab.start_command import VARIABLES
 
 AT_HOME = "localhost:8000"
 LAPTOP = ["localhost", "127.0.0.1", "192.168.0.24", "kims-laptop", "kims-laptop.local"]
@@ -48,8 +49,8 @@ def test_phones_get_an_address_that_they_can_reach_or_none(
 def test_an_instructor_reads_how_this_server_lets_phones_in(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.delenv("HOST", raising=False)
-    monkeypatch.delenv("PORT", raising=False)
+    for name in VARIABLES:
+        monkeypatch.delenv(name, raising=False)
     assert join_url.lan_setup_hint() == "HOST=0.0.0.0 make run"
 
     monkeypatch.setenv("HOST", "127.0.0.1")
