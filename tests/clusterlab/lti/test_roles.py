@@ -1,5 +1,7 @@
 """What a launch or a roster lets a person do."""
 
+import re
+
 import pytest
 from django.contrib.auth.models import User
 from django.test import Client
@@ -121,7 +123,10 @@ def test_a_signed_in_student_is_still_asked_if_the_browser_has_a_staff_session(l
     browser = lms.sign_in("Student 01", LEARNER)
     browser.force_login(User.objects.create_user("instructor"))
 
-    assert "signs this browser out" in click_open(browser, lms.launch("Student 01", LEARNER)).text
+    page = click_open(browser, lms.launch("Student 01", LEARNER)).text
+
+    assert re.search('<p id="ends-session"[^>]*>Continuing signs this browser out', page)
+    assert 'autofocus aria-describedby="ends-session"' in page
 
 
 def test_an_instructor_is_warned_before_a_launch_signs_out_another_account(lms):
