@@ -25,6 +25,8 @@ LEVELS = {
 }
 HEAVIEST_LEVEL = "survive-black-friday"
 LEVEL_LEARNERS = 30
+STATE_POLL_S = 0.6
+"""As in static/js/pages/task/attempt.ts."""
 
 
 class Student:
@@ -118,7 +120,7 @@ def open_level(house: Any, task: str) -> tuple[Any, Any, str]:
     visitor = Visitor(house.url(""))
     page = visitor.post("/tasks/start", mode="practice", task=task).geturl()
     while not (lab := json.load(visitor.opener.open(f"{page}/state"))["lab"]):
-        time.sleep(0.2)
+        time.sleep(STATE_POLL_S)
     viewer = Viewer(house, lab["id"], lab["ws"].partition("k=")[2])
     viewer.until(lambda message: message["t"] == "snapshot")
     return visitor, viewer, f"{page.removeprefix(visitor.site)}/play"

@@ -29,7 +29,7 @@ def respond(actor: str, request: tuple[object, ...], enqueue: Callable[[str], Jo
 
     enqueue: queues the job, with the name that it has to publish under as its ID. Only the first request calls it.
     """
-    name = queues.id_of("loop", *request, get_language())
+    name = _name(request)
     # A job is deleted once its result is saved, so look for the job first.
     job = queues.find(name)
     if content := keys.connection().get(_key(name)):
@@ -43,6 +43,12 @@ def respond(actor: str, request: tuple[object, ...], enqueue: Callable[[str], Jo
     if job.error:
         return refuse(gettext("The replay failed because of an error on the server."), 500)
     return JsonResponse({"place": queues.place_of(job)}, status=202)
+
+
+def find(request: tuple[object, ...]) -> Json | None:
+    """Return a request's result, if it's there."""
+    content = keys.connection().get(_key(_name(request)))
+    return msgspec.json.decode(gzip.decompress(content)) if content else None
 
 
 def publish(name: str, language: str, compute: Callable[[], Json]) -> None:
@@ -65,6 +71,10 @@ def keep_opening(name: str) -> None:
     pipe.expire(index, limits.OPENING_KEPT_S).expire(_key(name), limits.OPENING_KEPT_S).execute()
     if oldest := redis.zrange(index, 0, -limits.OPENINGS_KEPT_MAX - 1):
         redis.pipeline().zrem(index, *oldest).delete(*oldest).execute()
+
+
+def _name(request: tuple[object, ...]) -> str:
+    return queues.id_of("loop", *request, get_language())
 
 
 def _key(name: str) -> str:

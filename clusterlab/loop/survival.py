@@ -62,18 +62,23 @@ def play(request: HttpRequest, id: str, number: int) -> HttpResponse:
         arguments = name, row.pk, text, cutoff, is_protected, get_language()
         return work.enqueue(*arguments, id=name, owner=owner, priority=-1)
 
-    subject = _identify_opening(row) if move.do == "opening" else (lab, text)
-    return results.respond(owner, (work.name, *subject, is_protected), enqueue)
+    if move.do == "opening":
+        return results.respond(owner, _identify_opening(row, is_protected), enqueue)
+    return results.respond(owner, (work.name, lab, text, is_protected), enqueue)
 
 
-def _identify_opening(row: AttemptTask) -> tuple[object, ...]:
-    """Return what an opening depends on, so that everyone who starts from the same lab shares it.
-
-    Each attempt has its own seed and start date. Whatever they change is in the variant or in the checkpoint.
-    """
+def _identify_opening(row: AttemptTask, is_protected: bool) -> tuple[object, ...]:
+    """Return a request that everyone who starts from the same lab shares, whatever their seed and start date."""
     genesis, checkpoint = row.work.start_snapshot
     variant, undated = row.variant | {"seed": 0}, msgspec.structs.replace(genesis, born_at=0)
-    return ENGINE, variant, undated, hashlib.sha256(checkpoint).hexdigest()
+    return work.name, ENGINE, variant, undated, hashlib.sha256(checkpoint).hexdigest(), is_protected
+
+
+def _date_like_opening(row: AttemptTask, start: Snapshot) -> Snapshot:
+    """Give a start the shared opening's date. A restarted pod's name depends on it, and so does its timing."""
+    opening = results.find(_identify_opening(row, is_protected=False)) or {}
+    born_at = opening.get("born_at", start.genesis.born_at)
+    return Snapshot(msgspec.structs.replace(start.genesis, born_at=born_at), start.content)
 
 
 def _why_protected(row: AttemptTask) -> str:
@@ -128,6 +133,8 @@ def _play(saved: SavedWork | None, move: Move, cutoff: Cutoff | None, is_protect
     if saved is None or (cutoff and cutoff.lab != saved.task.link.lab_id):
         raise Refused("why-level-reset")
     row, start = saved.task, saved.start_snapshot
+    if move.do == "why" and cutoff is None:
+        start = _date_like_opening(row, start)
     final = (
         Snapshot.take_uncompressed(snapshots.rebuild(cutoff, saved)[0])
         if cutoff
@@ -142,7 +149,7 @@ def _play(saved: SavedWork | None, move: Move, cutoff: Cutoff | None, is_protect
     disaster = move.disaster if cutoff else level.find_disaster()
     report = describe_try(level, disaster, is_opening=not cutoff, is_protected=is_protected)
     if cutoff is None:
-        return report | {"disaster": disaster}
+        return report | {"disaster": disaster, "born_at": start.genesis.born_at}
     if level.grade.has_passed:
         survival_path.save_win(row, level.grade)
     moment = cutoff.seq + len(cutoff.waiting), cutoff.at

@@ -4,10 +4,10 @@ import gzip
 import json
 import secrets
 
-import msgspec
 import pytest
 from django.test import Client
 
+from clusterlab.content.tasks.registry import listed_tasks
 from clusterlab.courses import dates
 from clusterlab.courses.models import FOR_GRADE
 from clusterlab.jobs import worker
@@ -69,18 +69,30 @@ def test_a_level_opens_with_its_worst_failure_and_leaves_the_lab_alone():
     assert not JournalEntry.objects.exists()
 
 
-def test_learners_who_start_on_different_days_share_one_opening(clock):
-    first = Candidate(task=FIRST).open()
+def test_learners_who_start_on_different_days_share_one_opening_and_its_story(clock):
+    first = Candidate(task="survive-a-release").open()
     opening = play(first, "opening")
     clock.advance(100_000)
-    second = Candidate(task=FIRST).open()
+    second = Candidate(task="survive-a-release").open()
 
     shared = [post(each, do="opening", id="reload") for each in (first, second)]
 
     assert [each.status_code for each in shared] == [200, 200]
-    own = survival._play(second.row.work, survival.Move("1", "opening"), None, False)
     assert json.loads(gzip.decompress(shared[1].content)) == opening
-    assert json.loads(msgspec.json.encode(own)) == opening
+    assert ask_why(second, opening) == ask_why(first, opening)
+
+
+def test_no_bundled_level_starts_differently_on_another_day(clock):
+    levels = [name for name, task in listed_tasks().items() if task.definition.survival]
+
+    def identify_openings():
+        rows = [Candidate(task=each).open().row for each in levels]
+        return [survival._identify_opening(each, False) for each in rows]
+
+    today = identify_openings()
+    clock.advance(100_000)
+
+    assert identify_openings() == today != []
 
 
 def test_an_opening_isnt_shared_across_levels_languages_engines_or_protection(monkeypatch):
