@@ -47,6 +47,11 @@ def play(visitor: Visitor, steps: list) -> None:
             visitor.kubectl("apply -f app.yaml", step)
 
 
+def show(lab: RecordedLab, steps: list) -> None:
+    problem_cases.play(lab.engine, steps)
+    lab.show("wait 1s")
+
+
 def show_apps(visitor: Visitor) -> Locator:
     # A phone has the views in its menu.
     is_in_menu = visitor.page.locator("#view-menu [data-tab=apps]").count()
@@ -56,18 +61,18 @@ def show_apps(visitor: Visitor) -> Locator:
     return apps
 
 
-def check_a_broken_link_is_drawn_until_it_is_fixed(visitor: Visitor, name: str) -> None:
-    case = CASES[name]
+def check_a_broken_link_is_drawn_until_it_is_fixed(lab: RecordedLab, name: str) -> None:
+    case, visitor = CASES[name], lab.visitor
     apps, count = show_apps(visitor), visitor.page.locator("#problem-list summary")
     mark, explanation = apps.locator(BROKEN_LINKS[name]), apps.locator("[data-problem]")
 
-    play(visitor, case.breaks)
+    show(lab, case.breaks)
 
     expect(explanation).to_contain_text(case.says.replace("`", "").partition("*")[0])
     expect(mark).to_be_visible()
     expect(count).to_have_text("1 problem")
 
-    play(visitor, case.fixes)
+    show(lab, case.fixes)
 
     expect(count).to_be_hidden()
     expect(explanation).to_have_count(0)
@@ -75,10 +80,10 @@ def check_a_broken_link_is_drawn_until_it_is_fixed(visitor: Visitor, name: str) 
 
 
 def check_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(
-    visitor: Visitor,
+    lab: RecordedLab,
 ) -> None:
-    page = visitor.page
-    play(visitor, CASES["config map"].breaks)
+    visitor, page = lab.visitor, lab.page
+    show(lab, CASES["config map"].breaks)
 
     page.locator("#problem-list summary").press("Enter")
     expect(page.locator("#problem-list li")).to_contain_text("demo · ConfigMap settings")
@@ -187,15 +192,13 @@ def test_sixty_workloads_with_long_names_fit_and_can_be_searched(
 
 
 def test_each_kind_of_broken_link(visit: Visit) -> None:
-    learner = visit(height=600, panels="", bypass_csp=True).open_lab()
-    check_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(learner)
-    learner.close_inspector()
-    learner.kubectl("delete deployment,service demo --ignore-not-found")
-    learner.advance(60)
+    lab = RecordedLab(visit(height=600, panels="", bypass_csp=True))
+    clean_up = ["kubectl delete deployment,service demo --ignore-not-found", 60]
+    check_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(lab)
+    lab.visitor.close_inspector()
     for name in BROKEN_LINKS:
-        check_a_broken_link_is_drawn_until_it_is_fixed(learner, name)
-        learner.kubectl("delete deployment,service demo --ignore-not-found")
-        learner.advance(60)
+        show(lab, clean_up)
+        check_a_broken_link_is_drawn_until_it_is_fixed(lab, name)
 
 
 def test_scaling_and_an_outage_in_the_apps_view(visit: Visit) -> None:

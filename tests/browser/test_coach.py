@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.support.browser.learner import Learner
+from tests.support.browser.paint import SKIP_PAINTING
 from tests.support.browser.visitor import Visitor, replace_text
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
 from tests.support.server.running import NO_BACKGROUND_WORKERS, TEST_SETTINGS, Site
@@ -102,6 +103,7 @@ def learner(browser: Browser, tmp_path: Path) -> Iterator[Learner]:
         tmp_path / "state", "lesson", "try", str(folder), **TEST_SETTINGS | NO_BACKGROUND_WORKERS
     )
     page = browser.new_page(locale="en-US", reduced_motion="reduce", bypass_csp=True)
+    page.add_init_script(SKIP_PAINTING)
     try:
         yield Learner(Visitor(site, page), "mistakes")
     finally:

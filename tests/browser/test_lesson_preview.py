@@ -29,7 +29,7 @@ def test_saving_a_file_reloads_the_page_at_the_same_step(
     environ = PRODUCTION_SETTINGS | TEST_SETTINGS | NO_BACKGROUND_WORKERS
     site = Site(tmp_path / "state", "lesson", "try", str(folder), **environ)
     request.addfinalizer(site.end)
-    page = browser.new_page(locale="en-US")
+    page = browser.new_page(locale="en-US", reduced_motion="reduce")
     page.set_default_timeout(WAIT_MAX_S * 1000)
     request.addfinalizer(page.close)
     tab_logs.append(TabLog(page))

@@ -50,6 +50,7 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
     lab.get_by_role("button", name="Power off worker-1").click()
     expect(lab.locator("#story")).to_contain_text("worker-1 was powered off")
     lab.get_by_role("tab", name="Trace").click()
+    room.instructor.advance(60)
     lab.locator("#trace").get_by_role("button", name="was marked NotReady").click()
     expect(projector.locator("#trace h3")).to_contain_text("node-lifecycle-controller")
 
