@@ -56,6 +56,8 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     with room.page.expect_popup() as popup:
         room.tile("gold tern").get_by_role("button", name="View lab").click()
     expect(bar).to_contain_text("Your instructor is viewing your lab")
+    # A tab that closes before it has connected can't say so, and its visit takes much longer to expire.
+    expect(popup.value.locator("body.lab:not(.loading)")).to_be_attached()
     popup.value.close()
     expect(bar).not_to_contain_text("Your instructor is viewing")
     with room.page.expect_popup() as popup:
