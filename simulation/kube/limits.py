@@ -388,6 +388,9 @@ ERROR_DIFF_LINES_MAX = 60
 OBSTACLE_PODS_MAX = 200
 """Pods listed for each cause of a route's failures."""
 
+PILES_MAX = 48
+"""Places whose failed requests are counted separately. Beyond this, a pod's failures count for its Service."""
+
 OUTAGES_KEPT_MAX = 20
 """Recent outages that a lab keeps."""
 

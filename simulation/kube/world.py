@@ -379,6 +379,8 @@ class World(Cluster):
         envoy_gateway.schedule_sync(self)
 
     def on_listening_changed(self, pod: str) -> None:
+        if listener := self.store.get(Pod, pod):
+            self.marks.add(listener.spec.node_name)
         script_events.on_network_changed(self)
         self.traffic.on_listening_changed(self, pod)
         if pod.startswith(envoy_gateway.NAMESPACE_PREFIX):

@@ -21,13 +21,16 @@ from simulation.projection.autoscalers import autoscaler_rows
 from simulation.projection.capacity import disk_rows, scaling_rows
 from simulation.projection.deltas import Delta, Rows, Tables, compute_delta, update_rows
 from simulation.projection.dirty_set import DirtySet, DirtyTracker
+from simulation.projection.doors import DoorTable
 from simulation.projection.fault_clocks import clocks_row
 from simulation.projection.harms import HarmTables
 from simulation.projection.history import History
 from simulation.projection.limits import DETAILED_WORKERS_MAX
 from simulation.projection.lost_nodes import LostNodeTable
 from simulation.projection.outages import OutageTables
+from simulation.projection.piles import pile_rows
 from simulation.projection.pods import PodTable
+from simulation.projection.protections import ProtectionTable
 from simulation.projection.proxies import ProxyTable
 from simulation.projection.quorum import QuorumTable
 from simulation.projection.story import StoryTable
@@ -40,7 +43,7 @@ TableReader = Callable[[World], Rows]
 WORKLOAD_KINDS = ("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet")
 INGRESS_KINDS = ("Ingress", "IngressClass", "Secret")
 """The kinds that Ingress rows depend on: the Ingress, its class and its TLS Secrets."""
-CAUSE_TABLES = ("harm", "obstacle", "outage", "problem")
+CAUSE_TABLES = ("door", "harm", "obstacle", "outage", "pile", "problem", "protection")
 """Tables that reveal a problem's cause. They're hidden in protected homework and in On call."""
 
 
@@ -62,6 +65,7 @@ class FrameFolder:
         self._cache: Tables = {}
         """Cached tables, which are only rebuilt where something changed."""
         self._pods, self._tiles = PodTable(), TileTable()
+        self._doors, self._protections = DoorTable(), ProtectionTable()
         self._quorum, self._optional = QuorumTable(), OptionalTables()
         self._lost, self._harms, self._outages = LostNodeTable(), HarmTables(), OutageTables()
         self._proxies = ProxyTable()
@@ -158,6 +162,8 @@ class FrameFolder:
             tables["file"] = self._file_rows(texts)
         if is_detailed:
             tables["pod"] = self._pods.read(world, dirty, services)
+            tables["door"] = self._doors.read(world, dirty)
+            tables["protection"] = self._protections.read(world, dirty)
         else:
             self._tiles.read(world, dirty)
             tables["pod"], tables["tile"] = self._tiles.unhealthy_rows, self._tiles.tiles
@@ -170,6 +176,7 @@ class FrameFolder:
             tables["settings"]["lab"]["kind"] = "servers"
         else:
             tables["quorum"] = self._quorum.read(world, tables)
+            tables["pile"] = pile_rows(world)
             tables |= self._harms.read(world, tables["lost"]) | self._optional.read(world, dirty)
         clocks = clocks_row(world)
         if clocks is not None:
@@ -187,6 +194,7 @@ class FrameFolder:
         self._tracker = DirtyTracker()
         self._cache = {}
         self._pods, self._tiles = PodTable(), TileTable()
+        self._doors, self._protections = DoorTable(), ProtectionTable()
 
     def node_details(self, name: str) -> Tables:
         """Return the full details of one node, which a large lab's tables leave out."""

@@ -8,6 +8,7 @@ from simulation.kube.faults.lost_nodes import CUT, fault_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_ready
 from simulation.kube.world import World
+from simulation.machines.machine import processes_of
 
 FAILING_STATUS = re.compile("Err|BackOff|Failed|Evicted|OOMKilled|Invalid")
 """Matches the kubectl statuses of a failing pod. Unknown is left out: it follows a reboot, which isn't the
@@ -21,6 +22,15 @@ def is_running(world: World, pod: Pod) -> bool:
     if machine is None or not machine.is_on:
         return False
     return uid in map(attrgetter("owner"), machine.processes.values())
+
+
+def is_listening(world: World, pod: Pod) -> bool:
+    """Return whether any of a pod's containers accepts connections on some port."""
+    machine = world.machines.get(pod.spec.node_name)
+    if machine is None or not machine.is_on:
+        return False
+    processes = processes_of(machine, pod.metadata.uid)
+    return any(each.ports != () and each.serves_from <= world.now for each in processes)
 
 
 def state_of(world: World, pod: Pod, status: str = "") -> str:

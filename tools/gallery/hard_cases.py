@@ -1,5 +1,6 @@
 """Labs that are hard to draw. The gallery shows one frame of each on the stage."""
 
+import json
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache
@@ -38,6 +39,11 @@ def _deploy(name: str, replicas: int, requests: str = "", namespace: str = "defa
         *([f"{kubectl} set resources deployment/{name} --requests={requests}"] if requests else []),
         f"{kubectl} scale deployment/{name} --replicas={replicas}",
     ]
+
+
+def _patch_pods(name: str, pod_spec: object, **spec: int) -> str:
+    patch = {"spec": {**spec, "template": {"spec": pod_spec}}}
+    return f"kubectl patch deployment {name} -p '{json.dumps(patch)}'"
 
 
 def _boutique() -> list[str]:
@@ -103,6 +109,24 @@ spec:
 END"""
 POWER_OFF_LEADER = "power-off {leader}"
 WRONG_PORT = """kubectl patch service pay -p '{"spec":{"ports":[{"port":80,"targetPort":9000}]}}'"""
+SLOW_AND_ABRUPT = """{settings: {endpoint_removal_delay: 3000}, images: [
+  {name: shop.local/slow/web, extends: shop.local/web, startup_time: 45s},
+  {name: shop.local/abrupt/cart, extends: shop.local/cart, stop_time: 0s}]}"""
+SAFE_PAY = {
+    "priorityClassName": "high",
+    "topologySpreadConstraints": [
+        {
+            "maxSkew": 1,
+            "topologyKey": "kubernetes.io/hostname",
+            "whenUnsatisfiable": "ScheduleAnyway",
+        }
+    ],
+    "containers": [{"name": "pay", "lifecycle": {"preStop": {"sleep": {"seconds": 25}}}}],
+}
+UNPROBED_WEB = {
+    "containers": [{"name": "web", "image": "shop.local/slow/web:1.5", "readinessProbe": None}]
+}
+NO_RETRIES = "kubectl annotate ingress shop nginx.ingress.kubernetes.io/proxy-next-upstream=off"
 LONG_NAME = "customer-notification-preferences-reconciler"
 
 CASES = {
@@ -115,6 +139,48 @@ CASES = {
     "no-memory": Case([*_deploy("film", 1, "cpu=100m,memory=6Gi"), "wait 10s"]),
     "rollout": Case(["kubectl set image deployment/web web=shop.local/web:1.5", "wait 6s"]),
     "broken-rollout": Case(["kubectl set image deployment/web web=shop.local/web:9.9", "wait 1m"]),
+    "flash-sale": Case(["load 1500/s http://shop.local/", "wait 20s"]),
+    "no-probe": Case(
+        [
+            NO_RETRIES,
+            "kubectl scale deployment web --replicas=4",
+            "load 200/s http://shop.local/",
+            _patch_pods("web", UNPROBED_WEB, minReadySeconds=20),
+            "wait 15s",
+        ],
+        overlay=SLOW_AND_ABRUPT,
+    ),
+    "no-pre-stop": Case(
+        [
+            NO_RETRIES,
+            "kubectl set image deployment/cart cart=shop.local/abrupt/cart:1.4",
+            "wait 2m",
+            "kubectl set image deployment/cart cart=shop.local/abrupt/cart:1.5",
+            "wait 2s",
+        ],
+        overlay=SLOW_AND_ABRUPT,
+    ),
+    "wrong-port": Case([WRONG_PORT, "wait 20s"]),
+    "selector-typo": Case(["kubectl set selector service cart app=crat", "wait 20s"]),
+    "blocked-drain": Case(
+        [
+            "kubectl create pdb pay --selector=app=pay --min-available=1",
+            "wait 5s",
+            "kubectl drain worker-3 --ignore-daemonsets --force &",
+            "wait 40s",
+        ]
+    ),
+    "protected": Case(
+        [
+            "kubectl create priorityclass high --value=1000",
+            _patch_pods("pay", SAFE_PAY, replicas=2),
+            "kubectl create pdb pay --selector=app=pay --max-unavailable=1",
+            "kubectl autoscale deployment web --min=6 --max=9 --cpu=80%",
+            "wait 2m",
+            "kubectl rollout restart deployment pay",
+            "wait 30s",
+        ]
+    ),
     "no-quorum": Case(
         [
             "power-off cp-1",

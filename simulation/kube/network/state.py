@@ -7,7 +7,7 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant, MilliCpu
 from simulation.kube.network.cpu_counters import CpuCounter
 from simulation.kube.network.facts import Affinity
-from simulation.kube.network.flows import Rates
+from simulation.kube.network.flows import MilliRate, Rates
 from simulation.kube.network.ingress.annotations.rate_limit import Bucket
 from simulation.kube.network.ingress.tables import IngressTables
 from simulation.kube.network.load_patterns import LoadPattern
@@ -126,6 +126,23 @@ class EndpointGap(Record):
     failed_before: int
 
 
+class Pile(State):
+    """The user requests that have recently failed at one place."""
+
+    at: str
+    """INGRESS, SERVICE or POD, as in an obstacle."""
+    since: Instant
+    """When `rate` last changed, or requests were last dropped."""
+    service: str = ""
+    pod: str = ""
+    node: str = ""
+    """The pod's node. Like `created`, it's kept after the pod is gone."""
+    created: Instant = 0
+    failed: int = 0
+    """The total up to `since`, in millionths of a request."""
+    rate: MilliRate = 0
+
+
 class TrafficState(State):
     """The checkpointed state of a lab's traffic."""
 
@@ -167,6 +184,7 @@ class TrafficState(State):
     gap: EndpointGap | msgspec.UnsetType = msgspec.UNSET
     affinities: dict[str, Affinity] | msgspec.UnsetType = msgspec.UNSET
     """Each sticky client's latest connection, by its key."""
+    piles: dict[str, Pile] | msgspec.UnsetType = msgspec.UNSET
     envoy: EnvoyState | msgspec.UnsetType = msgspec.UNSET
     host_addresses: dict[str, str] | msgspec.UnsetType = msgspec.UNSET
     """Where clients currently connect for each host name that was pointed at an address."""

@@ -287,6 +287,11 @@ def count_blocked_evictions(session: Session) -> int:
     return sum(WILL_RETRY in line.text for line in session.lines)
 
 
+def list_blocked_pods(session: Session) -> list[str]:
+    """Return the pods whose eviction a disruption budget has refused, and that the drain will try again."""
+    return [each.key for each in session.wait_targets if session.retry_at.get(each.key, 0) > 0]
+
+
 def handle_eviction_result(world: World, session: Session, key: str, result: Result) -> None:
     """Handle the response to an eviction, which can arrive after the drain has given up on the node."""
     namespace, _, name = key.partition("/")

@@ -15,6 +15,7 @@ from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targ
 from simulation.kube.network.proxy_cache import get_ingress_tables
 from simulation.kube.network.routes import balancer_address
 from simulation.kube.network.state import Client, Route
+from simulation.kube.network.traffic import piles
 from simulation.kube.network.traffic.browser import build_retry_policy
 from simulation.kube.network.traffic.destinations import find_destination
 from simulation.kube.network.traffic.ingress_flow import IngressController, destination_of
@@ -28,7 +29,8 @@ def drop_requests(cluster: NetworkCluster, pod: str) -> None:
     state = cluster.traffic.state
     for name, route in state.routes.items():
         if rate := dict(route.rates.pods).get(pod):
-            _fail(cluster, route, _lost_after_retries(cluster, name, pod, rate))
+            lost = _fail(cluster, route, _lost_after_retries(cluster, name, pod, rate))
+            piles.add_dropped(cluster, route.service, pod, lost)
     for client in state.clients.values():
         rate, sender = dict(client.rates.pods).get(pod), cluster.store.get(Pod, client.pod)
         if rate and sender is not None:
@@ -75,8 +77,8 @@ def _lost_after_retries(cluster: NetworkCluster, name: str, pod: str, rate: Mill
     return 0
 
 
-def _fail(cluster: NetworkCluster, sender: Route | Client, rate: MilliRate) -> None:
-    """Reclassify in-flight requests, which were counted as served on arrival, as failed."""
+def _fail(cluster: NetworkCluster, sender: Route | Client, rate: MilliRate) -> int:
+    """Reclassify in-flight requests, which were counted as served on arrival, as failed. Return how many."""
     cluster.traffic.update_totals(cluster)
     lost = min(rate * sender.rates.latency_ms, sender.ok + sender.slow)
     if lost:
@@ -85,3 +87,4 @@ def _fail(cluster: NetworkCluster, sender: Route | Client, rate: MilliRate) -> N
         sender.ok -= lost - slow
         sender.slow -= slow
         sender.failed[RESET] = sender.failed.get(RESET, 0) + lost
+    return lost

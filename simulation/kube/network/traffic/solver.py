@@ -19,7 +19,14 @@ from simulation.kube.network.nginx.logs import log_missing_endpoints
 from simulation.kube.network.proxy_cache import get_ingress_tables, get_service_map
 from simulation.kube.network.routes import PODS, SolverInputs, balancer_address
 from simulation.kube.network.state import FrozenProxyCache
-from simulation.kube.network.traffic import callers, clients, endpoint_gaps, failures, load_balancer
+from simulation.kube.network.traffic import (
+    callers,
+    clients,
+    endpoint_gaps,
+    failures,
+    load_balancer,
+    piles,
+)
 from simulation.kube.network.traffic.call_graph import CallGraph
 from simulation.kube.network.traffic.ingress_flow import (
     FlowResult,
@@ -105,6 +112,7 @@ def _solve(cluster: NetworkCluster, event: Event) -> None:
             break
         graph = _solve_rates(CallGraph(cluster, overloaded), controllers)
     callers.update_links(cluster, graph)
+    piles.update_rates(cluster)
     load: dict[str, MilliCpu] = {}
     for pod_rates in (
         *(sender.rates.pods for sender in cluster.traffic.senders()),
