@@ -8,7 +8,7 @@ if (root) {
   new MutationObserver(() => {
     known = {};
     for (const listener of listeners) listener();
-  }).observe(root, { attributeFilter: ["data-theme", "data-animations"] });
+  }).observe(root, { attributeFilter: ["data-theme", "data-animations", "data-plain"] });
 }
 
 /** Return a token's colour in the theme of now, thinned if it is an opaque one. */

@@ -25,7 +25,9 @@ LAYERS: dict[str, tuple[str, ...]] = {
     "memory": (),  # Widths measure memory, unless CPU is what keeps a pod waiting.
     "caption": (),  # What happened, while explanations are shown.
     "recovery": (),  # A dead node's countdowns, and what comes next in the caption.
-    "usage": (),  # Each worker's gauge of reservations, and a badge on busy pods.
+    "usage": (),  # Each worker's gauge of reservations, and sweat on busy pods.
+    "shutters": (),  # Which pods aren't listening or get the wrong port, while explanations are shown.
+    "protections": (),  # A shape for each probe, preStop hook, spread rule, budget, autoscaler and priority.
     "details": (),  # What the Details switch adds: usage, rates, endpoints, terms and logs.
     # The line below a pod's name.
     "requests": (),  # Also has `widths`, and what each worker has left.

@@ -44,6 +44,33 @@ export interface ObstacleRow {
   apps?: string[];
 }
 
+/** The requests that have recently failed at one place. See simulation/projection/piles.py. */
+export interface PileRow {
+  at: ObstacleRow["at"];
+  service: string;
+  /** The pod may have left the API since. */
+  pod: string;
+  node: string;
+  created: number;
+  /** Thousandths of a request up to `since`, and per second after it. */
+  failed: number;
+  rate: number;
+  since: number;
+  /** When it's cleared away, or null while it grows. */
+  until: number | null;
+}
+
+/** Whether a pod behind a Service really accepts connections. */
+export interface DoorRow {
+  is_open: boolean;
+  /** In thousandths of a request per second. */
+  capacity: number;
+  /** The Services that send it requests on a port that it doesn't listen on. */
+  missed_by: string[];
+}
+
+export type Protection = "probe" | "pre-stop" | "spread" | "budget" | "autoscaler" | "high-priority" | "low-priority";
+
 /** The requests that fail for one root cause. */
 export interface HarmRow {
   /**
@@ -90,6 +117,10 @@ export interface FactRows {
   quorum: QuorumRow;
   lost: LostRow;
   obstacle: ObstacleRow;
+  pile: PileRow;
+  door: DoorRow;
+  /** A pod's protections, each with whether it's acting now. */
+  protection: Partial<Record<Protection, boolean>>;
   harm: HarmRow;
   outage: OutageRow;
   /** A color of the timeline, which lasts until the next one. */

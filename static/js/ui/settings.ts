@@ -1,15 +1,15 @@
-// The header's accessibility switches. Each is on unless the root element has `data-NAME="off"`.
+// The switches in the header's menu. The root element has each one's state, as `data-NAME="on"` or `"off"`.
 
 import { lasting } from "../storage.js";
 
-const NAMES = ["animations", "shortcuts"];
+const DEFAULTS = { animations: "on", shortcuts: "on", plain: "off" };
 const FIELDS = "input:not([type=radio], [type=checkbox], [type=range]), textarea, select, [contenteditable]";
 
 const { dataset } = document.documentElement;
 
 /** Call this before any other script listens for keys, so that it can keep characters from all of them. */
 export function applySettings(): void {
-  for (const name of NAMES) dataset[name] = lasting.getItem(`clusterlab.${name}`) ?? "on";
+  for (const [name, usual] of Object.entries(DEFAULTS)) dataset[name] = lasting.getItem(`clusterlab.${name}`) ?? usual;
   addEventListener(
     "keydown",
     (event) => {
@@ -22,7 +22,7 @@ export function applySettings(): void {
 }
 
 export function startSwitches(): void {
-  for (const name of NAMES) {
+  for (const name of Object.keys(DEFAULTS)) {
     const button = document.querySelector(`[data-setting=${name}]`)!;
     const show = () => button.setAttribute("aria-pressed", String(dataset[name] !== "off"));
     show();

@@ -1,6 +1,5 @@
 // Takes a screenshot of a replay's page. The page holds all its styles and fonts, so an SVG image can draw a copy of it.
 
-import { prefersReducedMotion } from "../../core/reduced-motion.ts";
 import { withoutControls } from "../../replays/slide.ts";
 
 const STILL_PAINTS = 4;
@@ -11,14 +10,14 @@ const SMALLEST_OUTPUT_PX = 22;
 const visibleShare = (box: Element) => Math.min(box.clientWidth / box.scrollWidth, box.clientHeight / box.scrollHeight);
 const nextPaint = () => new Promise(requestAnimationFrame);
 
-/** The stage measures itself, then draws its wires, and then its dots. */
+/** The stage measures itself, then draws its roads, and then its crowd. */
 async function settle(root: Element): Promise<void> {
   let [html, still] = ["", 0];
   for (let paints = 0; still < STILL_PAINTS && paints < PAINTS_MAX; paints++) {
     await nextPaint();
     await document.fonts.ready;
-    const awaitsDots = !prefersReducedMotion() && root.querySelector("[data-trails] + canvas:not([width])");
-    [html, still] = [root.innerHTML, html === root.innerHTML && !awaitsDots ? still + 1 : 0];
+    const awaitsCrowd = root.querySelector("[data-travelers]:not([width])");
+    [html, still] = [root.innerHTML, html === root.innerHTML && !awaitsCrowd ? still + 1 : 0];
   }
 }
 

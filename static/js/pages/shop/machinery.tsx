@@ -70,7 +70,7 @@ export function Machinery({ built, lit, onPoint }: Props): VNode {
         )}
       </g>
       {part("ingress", disc(42, MIDDLE, 50), icon(42, MIDDLE, 28, "text", <Icon name="door" />))}
-      {part("service", box(112, MIDDLE, 58, 36, 18), icon(112, MIDDLE, 22, "app-0", <Icon name="fork" />))}
+      {part("service", box(112, MIDDLE, 58, 36, 18), icon(112, MIDDLE, 22, "app-0", <Icon name="signpost" />))}
       {WORKERS.map(([y, machine, first]) => (
         <>
           {has("plane") && has(machine) && (

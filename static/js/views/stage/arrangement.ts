@@ -26,7 +26,9 @@ export interface Arrangement {
   fontMinPx: number;
   /** How many workers are side by side. */
   columns: number;
-  /** Whether a worker has its name on its left, rather than on top. */
+  /** Whether it has customers, faces and scenery, unless its pods have to shrink to chips. */
+  isShop: boolean;
+  /** Whether a worker has its name at its side, rather than on top. */
   hasSideLabels: boolean;
   /** Whether pods are drawn as wide as their requests. In a grid, the gauges show that instead. */
   isSized: boolean;
@@ -51,6 +53,8 @@ const SIDE_LABELS_EM = { usual: 28, sized: 34 };
 const CAPTION_EM = 3.6;
 /** A worker's height with full-size pods, and the least that it can have. */
 const WORKER_EM = { full: 7.6, withSideLabel: 3.4, withTopLabel: 5 };
+/** The heights of the parts of a narrow stage whose workers are in one column. */
+const TOWER_EM = { floor: 4, street: 4, members: 3.3, list: 4.9 };
 const ZONE_EM = 1.9;
 const IN_ONE_COLUMN = { always: 4, max: 6 };
 /** With more pods than this on a worker, those that look alike may share a tile, and then lose their names. */
@@ -95,7 +99,16 @@ function isTooTall(scene: Scene, workerHeight: number, height: number): boolean 
   return rows.length > IN_ONE_COLUMN.always && needed > height;
 }
 
-export function arrange(scene: Scene, size: Size, display: Display): Arrangement {
+/** Return whether a narrow stage has the height to draw each worker as a floor of one building. */
+function fitsTower(scene: Scene, height: number): boolean {
+  const { rows, zones, traffic, plane, workloads, cards } = scene;
+  const { floor, street, members, list } = TOWER_EM;
+  const others = captionHeight(scene) + street + (plane ? members : 0) + (workloads.length ? list : 0);
+  const needed = others + cards.length * list + rows.length * floor + zones.length * ZONE_EM;
+  return Boolean(traffic?.customers) && rows.length <= IN_ONE_COLUMN.always && needed <= height;
+}
+
+export function arrange(scene: Scene, size: Size, display: Display, prefersPlain = false): Arrangement {
   const { rows, traffic } = scene;
   const isProjected = display === "projector";
   const squeezedPx = Math.min(FONT_PX.squeezed, Math.floor(size.width / (widthOf(scene, "tight") - SQUEEZED_EM)));
@@ -118,7 +131,8 @@ export function arrange(scene: Scene, size: Size, display: Display): Arrangement
 
   const room = shape === "narrow" ? width : width - widthBesideWorkers(scene, shape);
   const wantsWidth = scene.isAboutSizes && rows.length <= IN_ONE_COLUMN.max;
-  const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 : !isGrid;
+  const isTower = shape === "narrow" && !wantsWidth && !prefersPlain && fitsTower(scene, size.height / fontPx);
+  const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 || isTower : !isGrid;
   const columns = isOneColumn ? 1 : rows.length > 8 && (shape === "narrow" || room > 34) ? 3 : 2;
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
   return {
@@ -127,12 +141,13 @@ export function arrange(scene: Scene, size: Size, display: Display): Arrangement
     fontPx,
     columns,
     isSized,
+    isShop: isOneColumn && !prefersPlain && !scene.isFleet,
     fontMinPx: isProjected ? PROJECTED_FONT_PX.last : hasManyRows ? FONT_PX.last : Math.min(fontPx, FONT_PX.min),
-    hasSideLabels: needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual),
+    hasSideLabels: isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual),
     // On a narrow stage, all parts take their steps together, and the first one only lowers the pods.
     steps: {
       traffic: [...(shape === "narrow" ? [""] : []), "", "snug", "small"],
-      workers: workerSteps(scene, shape, { isGrid, isSized, isProjected }),
+      workers: workerSteps(scene, shape, { isGrid, isSized, isProjected, isTower }),
       plane: planeSteps(scene, shape),
     },
   };
@@ -141,12 +156,13 @@ export function arrange(scene: Scene, size: Size, display: Display): Arrangement
 function workerSteps(
   { rows }: Scene,
   shape: Shape,
-  { isGrid, isSized, isProjected }: Record<string, boolean>,
+  { isGrid, isSized, isProjected, isTower }: Record<string, boolean>,
 ): string[] {
   const most = Math.max(0, ...rows.map(({ blocks }) => blocks.length));
   const hasDetails = rows.some(({ blocks }) => blocks.some(({ detail }) => detail));
   const mayStack = !isSized && (isGrid || most > PODS.apart || (shape === "narrow" && !hasDetails));
-  const sizes = shape === "narrow" ? ["small chips", "low"] : isGrid ? ["small", "chips"] : ["", "small", "chips"];
+  const narrowSizes = isTower ? ["small", "low", "tiny", "chips"] : ["small chips", "low"];
+  const sizes = shape === "narrow" ? narrowSizes : isGrid ? ["small", "chips"] : ["", "small", "low", "chips"];
   // Details gives up its name suffixes and its bars before a worker is cut off.
   const hasUsage = rows.some(({ figures }) => figures.some(({ look }) => look === "detail"));
   return [

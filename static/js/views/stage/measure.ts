@@ -9,6 +9,8 @@ export interface Measurements {
   width: number;
   height: number;
   ends: Ends;
+  /** Whether the pods had to shrink to chips, which are too small for customers. */
+  isSmall: boolean;
 }
 
 /** Return a function that gives an element's place on the stage, in em. */
@@ -31,15 +33,21 @@ export function rulerFor(stage: HTMLElement): (element: Element) => Rect {
 function measure(stage: HTMLElement): Measurements {
   const ruler = rulerFor(stage);
   // Control plane nodes that are in a row have no links.
-  const elements = [...stage.querySelectorAll<HTMLElement>("[data-end]")].filter(
-    (each) => each.offsetWidth && !each.matches("[data-fit~=flat] [data-node]"),
-  );
-  const { right: width, bottom: height } = ruler(stage);
+  const elements = [...stage.querySelectorAll<HTMLElement>("[data-end]")];
+  const ends: Ends = { stage: ruler(stage) };
+  for (const each of elements) {
+    const isShown = each.offsetWidth && !each.matches("[data-fit~=flat] [data-node]");
+    // A pod that shares another's tile is found there.
+    const rect = isShown ? ruler(each) : ends[each.dataset.sharedEnd ?? ""];
+    if (rect) ends[each.dataset.end!] = rect;
+  }
+  const { right: width, bottom: height } = ends.stage!;
   return {
     width,
     height,
     fontPx: parseFloat(stage.style.getPropertyValue("--font")),
-    ends: Object.fromEntries(elements.map((each) => [each.dataset.end!, ruler(each)])),
+    ends,
+    isSmall: Boolean(stage.querySelector("[data-part=workers][data-fit~=chips]")),
   };
 }
 

@@ -1,16 +1,20 @@
-// What's drawn between things once they have been measured: wires, requests and ballots.
+// What's drawn between things once they have been measured: wires, roads, requests, piles and ballots.
 
 import type { VNode } from "preact";
 import { t } from "../../words.js";
 import type { Arrangement } from "./arrangement.ts";
 import type { Measurements } from "./measure.ts";
-import type { Plane, Scene } from "./model/scene.ts";
-import { Dots } from "./motion/dots.tsx";
+import type { Flow, Plane, Scene } from "./model/scene.ts";
 import { heartbeatStreams, requestStreams } from "./motion/streams.ts";
+import { Travelers } from "./motion/travelers.tsx";
 import styles from "./overlay.module.css";
+import { PileView } from "./piles.tsx";
+import { planRoads, type Route } from "./roads.ts";
 import { has, type View } from "./view.ts";
-import { type Ends, pathOf, type Point, routeWires } from "./wires.ts";
+import { type Ends, pathOf, type Point, rounded, routeWires } from "./wires.ts";
 
+/** A customer is about as tall as a floor's walkway, and never covers a pod's name. */
+const CUSTOMER_EM = { max: 1.9, share: 0.72 };
 const CROSS = 0.22;
 const crossAt = ([x, y]: Point): string =>
   pathOf([
@@ -32,51 +36,93 @@ interface Props {
 
 export function Overlay({ view, scene, arrangement, measurements, isRunning }: Props): VNode {
   const { store } = view;
-  const { width, height, ends, fontPx } = measurements;
-  const { wires, routes } = routeWires(scene, arrangement, ends);
-  const focus = store.selection?.kind === "Service" ? store.selection.key : store.follow;
+  const { width, height, ends, fontPx, isSmall } = measurements;
+  const wires = routeWires(scene, arrangement, ends);
+  const { routes, streets, piles } = planRoads(scene, arrangement, ends);
+  const isPlain = !arrangement.isShop || isSmall;
   const beatsPerSecond = () => (store.pace?.running_at || 1) / (store.table("settings").lab.heartbeat_s || 1);
-  const box = {
-    class: styles.wires,
-    viewBox: `0 0 ${width} ${height}`,
-    style: { width: `${width}em`, height: `${height}em` },
-  };
+  const box = { viewBox: `0 0 ${width} ${height}`, style: { width: `${width}em`, height: `${height}em` } };
+  const walkway = Object.entries(ends).find(([name]) => name.startsWith("walkway "))?.[1];
+  const customerEm = Math.min(CUSTOMER_EM.max, walkway ? CUSTOMER_EM.share * (walkway.bottom - walkway.top) : Infinity);
+  const paved = [...streets, ...(isPlain ? [] : routes.map(({ lane }) => lane))].filter(({ length }) => length > 1);
+  const streams = [
+    ...requestStreams(routes, isPlain),
+    ...(has(view, "timers") ? heartbeatStreams(wires, beatsPerSecond()) : []),
+  ];
   return (
-    <div class={styles.overlay} aria-hidden="true">
-      <svg {...box}>
-        {wires.map(({ kind, points, color, source, row, isBlocked }, i) => (
-          <path
-            key={i}
-            d={pathOf(points)}
-            style={{ "--app": color }}
-            data-wire={kind}
-            data-service={row && source}
-            data-to={row}
-            data-blocked={isBlocked || undefined}
-            data-faded={(focus && source && focus !== source) || undefined}
-          />
+    <div class={styles.overlay} aria-hidden="true" data-dots={isPlain || undefined}>
+      <svg {...box} class={styles.wires}>
+        <path class={styles.streets} d={paved.map((corners) => pathOf(rounded(corners))).join("")} />
+        {wires.map(({ kind, points, row }, i) => (
+          <path key={i} d={pathOf(points)} data-wire={kind} data-to={row} />
         ))}
         <path
           class={styles.crosses}
           d={wires
-            .filter(({ isBlocked, kind }) => isBlocked || kind === "silent" || kind === "unheard")
+            .filter(({ kind }) => kind === "silent" || kind === "unheard")
             .map(({ points }) => crossAt(points.at(-1)!))
             .join("")}
         />
       </svg>
-      <svg {...box} data-trails />
-      <Dots
-        streams={[...requestStreams(routes), ...(has(view, "timers") ? heartbeatStreams(wires, beatsPerSecond()) : [])]}
-        height={height}
-        fontPx={fontPx}
-        isRunning={isRunning}
-      />
+      <svg {...box} class={styles.lanes}>
+        <Lanes routes={routes} focus={store.selection?.kind === "Service" ? store.selection.key : store.follow} />
+      </svg>
+      {piles.map(({ pile, at }) => (
+        <PileView key={pile.key} view={view} pile={pile} at={at} />
+      ))}
+      <svg {...box} class={styles.wires} data-trails />
+      {streams.length > 0 && (
+        <Travelers
+          streams={streams}
+          height={height}
+          customerEm={isPlain ? 0 : customerEm}
+          fontPx={fontPx}
+          isRunning={isRunning}
+        />
+      )}
       {scene.plane && store.beat && (
         <div key={store.beat.id} style={{ "--ms": `${store.beat.ms}ms` }}>
           <Ballots plane={scene.plane} ends={ends} isQuiet={scene.plane.isBlocked && scene.rows.length > 0} />
         </div>
       )}
     </div>
+  );
+}
+
+/** Each Service's lanes are drawn together, so that crossings are clean. A lane that serves anyone covers those that don't. */
+function Lanes({ routes, focus }: { routes: Route[]; focus: string }): VNode {
+  const drawn = routes
+    .filter(({ drawn }) => drawn > 1)
+    .map(({ flow, lane, drawn }) => ({ flow, points: rounded(lane.slice(0, drawn)) }))
+    .sort((a, b) => Number(a.flow.outcome === "served") - Number(b.flow.outcome === "served"));
+  const isServed = ({ source, pod }: Flow) =>
+    drawn.some(({ flow }) => flow.source === source && flow.pod === pod && flow.outcome === "served");
+  return (
+    <>
+      {[...new Set(drawn.map(({ flow }) => flow.source))].map((source) => {
+        const own = drawn.filter(({ flow }) => flow.source === source);
+        const blocked = own.filter(({ flow }) => flow.outcome !== "idle" && !isServed(flow));
+        return (
+          <g key={source} data-faded={(focus && focus !== source) || undefined}>
+            <path class={styles.verge} d={own.map(({ points }) => pathOf(points)).join("")} />
+            {own.map((each, i) => (
+              <path
+                key={i}
+                d={pathOf(each.points)}
+                style={{ "--app": each.flow.color }}
+                data-wire={each.flow.outcome}
+                data-service={source}
+                data-to={each.flow.row}
+                data-to-pod={each.flow.pod}
+                data-at={each.flow.at}
+                data-blocked={blocked.includes(each) || undefined}
+              />
+            ))}
+            <path class={styles.crosses} d={blocked.map(({ points }) => crossAt(points.at(-1)!)).join("")} />
+          </g>
+        );
+      })}
+    </>
   );
 }
 

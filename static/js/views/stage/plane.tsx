@@ -6,6 +6,7 @@ import { Scaler } from "../../cluster/scaler.tsx";
 import type { Store } from "../../core/store.ts";
 import { short, t } from "../../words.js";
 import { CardView } from "./card.tsx";
+import { Protections } from "./clerk.tsx";
 import { Members } from "./members.tsx";
 import { type Queue, type Scene, sum, type Workload } from "./model/scene.ts";
 import { highlightProps, isSelected, keepSelection, Lines, selectProps, Tags } from "./parts.tsx";
@@ -101,10 +102,13 @@ export function WorkloadView({ view, workload }: { view: View; workload: Workloa
     >
       <Box {...body} label={body.onSelect && body.label} class={styles.body}>
         <Lines view={view} lines={[title]} />
-        <span class={styles.slots} data-slots={key}>
-          {marks.map(({ slot, count }, i) => (
-            <i key={i} data-slot={slot} style={{ flex: count ? `${count} 1 0` : undefined }} />
-          ))}
+        <span class={styles.counts}>
+          <span class={styles.slots} data-slots={key}>
+            {marks.map(({ slot, count }, i) => (
+              <i key={i} data-slot={slot} style={{ flex: count ? `${count} 1 0` : undefined }} />
+            ))}
+          </span>
+          <Protections protections={workload.protections} />
         </span>
       </Box>
       {(controls || title.length === 1) && <Stepper view={view} row={row} />}

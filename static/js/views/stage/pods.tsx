@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { Box, classes } from "../../cluster/box.tsx";
 import { isElection } from "../../core/beats.ts";
-import { Cube, Icon } from "./icons.tsx";
+import { Clerk, Protections } from "./clerk.tsx";
 import { type Block, textAt } from "./model/scene.ts";
 import { say, thingProps } from "./parts.tsx";
 import styles from "./pods.module.css";
@@ -34,6 +34,7 @@ export function Pods({ view, blocks, capacity, before, after }: Props): VNode {
           block.version,
           block.badge && textAt(block.badge, 0),
           block.marks,
+          JSON.stringify({ ...block.stall, rates: undefined }),
           props[i].isLit,
         ].join(),
   );
@@ -43,7 +44,7 @@ export function Pods({ view, blocks, capacity, before, after }: Props): VNode {
     <div class={classes(styles.pods, capacity && styles.sized)}>
       {before}
       {blocks.map((block, i) => {
-        const { key, name, status, badge, version, detail, color, guest, marks } = block;
+        const { key, name, status, badge, version, detail, color, guest, marks, stall } = block;
         const [count, optional] = [counts.get(looks[i])!, { "data-optional": capacity ? "" : undefined }];
         const text = [name, version, detail, typeof badge === "string" && badge].filter(Boolean).join(" ");
         return (
@@ -64,8 +65,12 @@ export function Pods({ view, blocks, capacity, before, after }: Props): VNode {
               data-phase={status}
               data-marks={marks.join(" ") || undefined}
               data-origin={block.origin}
+              data-load={stall?.load}
+              data-end={`pod ${key}`}
+              data-shared-end={`pod ${blocks[looks.indexOf(looks[i])].key}`}
             >
-              {status === "ghost" ? <Icon name="cross" /> : <Cube />}
+              <Clerk block={block} />
+              {stall && <Protections protections={stall.protections} />}
               <b {...optional}>
                 {name}
                 {version && <span> {version}</span>}
@@ -78,6 +83,7 @@ export function Pods({ view, blocks, capacity, before, after }: Props): VNode {
                 </u>
               )}
             </Box>
+            {stall?.isMissed && <i class={styles.wrongDoor} data-end={`wall ${key}`} data-term="target-port" />}
           </span>
         );
       })}

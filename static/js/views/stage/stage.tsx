@@ -4,6 +4,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { prefersPlainPicture } from "../../core/plain-picture.ts";
 import { laptop } from "../../core/screen.ts";
 import { arrange, hasPlane, hasWorkers, type Size } from "./arrangement.ts";
 import { dragCable } from "./cable-drag.ts";
@@ -33,7 +34,7 @@ export interface StageProps extends View {
 }
 
 /** These change often, but move nothing. */
-const IMMATERIAL = new Set(["label", "names", "target", "flows", "failing", "slow", "log", "timer", "ballots", "row"]);
+const IMMATERIAL = new Set(["label", "names", "target", "flows", "piles", "rps", "rates", "log", "timer", "ballots", "row"]);
 
 /** Describe whatever takes up room. A different number is about as wide. */
 const contentsOf = (scene: Scene): string =>
@@ -45,7 +46,7 @@ export function Stage(view: StageProps): VNode {
   const scene = buildScene(view);
   const { traffic, plane, caption } = scene;
   const display = isProjected ? "projector" : laptop.matches && !view.isStill ? "laptop" : "other";
-  const arrangement = arrange(scene, size, display);
+  const arrangement = arrange(scene, size, display, prefersPlainPicture.value || Boolean(store.hasDetails));
   const { shape } = arrangement;
   const showsHeartbeats =
     view.setup.isLesson &&
@@ -57,7 +58,7 @@ export function Stage(view: StageProps): VNode {
   const measurements = useMeasurements(
     root,
     arrangement,
-    `${size.width} ${size.height} ${store.selection?.key} ${view.light} ${Boolean(controls)} ${Boolean(view.select)} ${contentsOf(scene)}`,
+    `${size.width} ${size.height} ${store.selection?.key} ${view.light} ${Boolean(controls)} ${Boolean(view.select)} ${contentsOf(scene)} ${scene.rows.flatMap(({ blocks }) => blocks.map(({ key }) => key))}`,
   );
   useLayoutEffect(() => fly(root.current!, store.beat), [store.beat?.id]);
   const onFocusIn = useOneTabStop(root);
@@ -71,6 +72,7 @@ export function Stage(view: StageProps): VNode {
       onFocusIn={onFocusIn}
       data-stage
       data-shape={shape}
+      data-shop={arrangement.isShop || undefined}
       data-squeezed={arrangement.isSqueezed || undefined}
       data-grid={arrangement.columns > 1 || scene.isFleet || undefined}
       data-projected={isProjected || undefined}
@@ -85,6 +87,7 @@ export function Stage(view: StageProps): VNode {
             <TrafficView
               view={view}
               traffic={traffic}
+              isPlain={!arrangement.isShop || Boolean(measurements?.isSmall)}
               form={shape === "narrow" || !hasWorkers(scene) ? "strip" : shape === "wide" ? "row" : "column"}
             />
           </div>

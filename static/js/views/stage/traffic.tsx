@@ -2,30 +2,33 @@
 
 import type { VNode } from "preact";
 import { Box } from "../../cluster/box.tsx";
-import { t } from "../../words.js";
-import { Customer, Icon } from "./icons.tsx";
+import { number, t } from "../../words.js";
+import { Customer } from "./icons.tsx";
 import type { Customers, Hop, Service, Traffic } from "./model/scene.ts";
+import { figuresPerSecond } from "./motion/streams.ts";
 import { Lines, say, thingProps } from "./parts.tsx";
+import { Awning, Tree } from "./scenery.tsx";
 import styles from "./traffic.module.css";
 import type { View } from "./view.ts";
-
-const PEOPLE = 12;
 
 export function TrafficView({
   view,
   traffic: { customers, ingress, services, hasHeadings },
   form,
+  isPlain,
 }: {
   view: View;
   traffic: Traffic;
   form: "row" | "column" | "strip";
+  /** Whether requests are drawn as dots. It's left out where they aren't drawn at all. */
+  isPlain?: boolean;
 }): VNode {
   const list = (heading: string, some: Service[]) =>
     some.length > 0 && (
       <>
         {hasHeadings && <small data-term="service">{heading}</small>}
         {some.map((service) => (
-          <ServiceView key={service.key} view={view} service={service} />
+          <ServiceView key={service.key} view={view} service={service} hasPost={isPlain !== undefined} />
         ))}
       </>
     );
@@ -33,7 +36,8 @@ export function TrafficView({
   const outside = services.filter((service) => !inside.includes(service));
   return (
     <div role="group" aria-label={t("Traffic")} class={styles.traffic} data-part="traffic" data-form={form}>
-      {customers && <CustomersView view={view} customers={customers} />}
+      {form === "row" && isPlain === false && [0, 1, 2].map((i) => <Tree key={i} />)}
+      {customers && <CustomersView view={view} customers={customers} isPlain={isPlain} />}
       {ingress && <IngressView view={view} ingress={ingress} />}
       {services.length > 0 && (
         <div class={styles.services}>
@@ -45,10 +49,34 @@ export function TrafficView({
   );
 }
 
-export function CustomersView({ view, customers }: { view: View; customers: Customers }): VNode {
+const MOODS = { "": "idle", ok: "happy", warn: "waiting", bad: "angry" } as const;
+
+/** Where no requests are drawn, one customer stands for them all. */
+export function CustomersView({
+  view,
+  customers,
+  isPlain,
+}: {
+  view: View;
+  customers: Customers;
+  isPlain?: boolean;
+}): VNode {
+  const { rps, level = "" } = customers;
+  const n = isPlain !== undefined && rps > 0 && number(Math.max(1, Math.round(rps / figuresPerSecond(rps, isPlain))));
   return (
-    <Box {...thingProps(view, customers)} class={styles.customers} data-card="customers" data-end="customers">
-      <People {...customers} />
+    <Box
+      {...thingProps(view, customers)}
+      class={styles.customers}
+      data-card="customers"
+      data-more={n ? t("Each one that you see stands for about {n} requests. Failures are drawn more often.", { n }) : undefined}
+    >
+      {isPlain === undefined ? (
+        <span class={styles.people} aria-hidden="true">
+          <Customer mood={MOODS[level]} />
+        </span>
+      ) : (
+        <span class={styles.street} data-end="street" />
+      )}
       <span class={styles.label}>
         <Lines view={view} lines={customers.lines} />
       </span>
@@ -67,7 +95,7 @@ export function IngressView({ view, ingress }: { view: View; ingress: Hop }): VN
       data-quiet={ingress.badge?.term !== "no-controller" && !ingress.details.length ? "" : undefined}
     >
       <span data-end={ingress.key}>
-        <Icon name="door" />
+        <Awning />
       </span>
       <span class={styles.label}>
         <Lines
@@ -79,19 +107,18 @@ export function IngressView({ view, ingress }: { view: View; ingress: Hop }): VN
   );
 }
 
-export function ServiceView({ view, service }: { view: View; service: Hop }): VNode {
+export function ServiceView({ view, service, hasPost }: { view: View; service: Hop; hasPost?: boolean }): VNode {
   const { key, name, badge, details, color, level } = service;
   return (
     <div class={styles.place}>
       <Box
         {...thingProps(view, service)}
-        class={styles.service}
+        class={styles.sign}
         style={{ "--app": color }}
         data-card={key}
         data-end={`service ${key}`}
         data-level={level || undefined}
       >
-        <Icon name="fork" />
         <b>{name}</b>{" "}
         {badge && (
           <em data-badge data-term={badge.term}>
@@ -99,23 +126,9 @@ export function ServiceView({ view, service }: { view: View; service: Hop }): VN
           </em>
         )}
       </Box>
+      {hasPost && <i class={styles.post} data-end={`post ${key}`} />}
       <Lines view={view} lines={[details]} />
     </div>
   );
 }
 
-/** Twelve customers stand for all of them. Anyone who's hurt at all is at least one. */
-function People({ failing, slow, level }: Customers): VNode {
-  const angry = failing && Math.max(1, Math.round(PEOPLE * failing));
-  const waiting = slow && Math.max(1, Math.round(PEOPLE * slow));
-  return (
-    <span class={styles.people} aria-hidden="true" data-end="people">
-      {Array.from({ length: PEOPLE }, (_, i) => (
-        <Customer
-          key={i}
-          mood={!level ? "idle" : i >= PEOPLE - angry ? "angry" : i >= PEOPLE - angry - waiting ? "waiting" : "happy"}
-        />
-      ))}
-    </span>
-  );
-}

@@ -30,12 +30,13 @@ interface Props {
 export function Workers({ view, scene, arrangement, children }: Props): VNode {
   const { rows, zones, crowd, queue, plane } = scene;
   const { columns, hasSideLabels, isSized } = arrangement;
+  const hasWalkways = columns === 1 && Boolean(scene.traffic?.customers);
   const longest = Math.max(...rows.map((row) => Math.max(row.capacity, reserved(row) + wantedOf(row))));
   const lines = (some: Row[]) =>
     chunk(some, columns).map((line, i) => (
       <div key={i} class={styles.line}>
         {line.map((row) => (
-          <Worker key={row.key} view={view} row={row} isSized={isSized} longest={longest} />
+          <Worker key={row.key} view={view} row={row} isSized={isSized} longest={longest} hasWalkway={hasWalkways} />
         ))}
       </div>
     ));
@@ -48,6 +49,7 @@ export function Workers({ view, scene, arrangement, children }: Props): VNode {
       data-end="workers"
       data-anchor="workers"
       data-side={hasSideLabels || undefined}
+      data-joined={(columns === 1 && (hasSideLabels || !isSized)) || undefined}
     >
       {children}
       {crowd && <Crowd view={view} crowd={crowd} />}
@@ -77,11 +79,13 @@ export function Worker({
   row,
   isSized,
   longest,
+  hasWalkway,
 }: {
   view: View;
   row: Row;
   isSized: boolean;
   longest: number;
+  hasWalkway?: boolean;
 }): VNode {
   const { key, look, blocks, notes, countdown, figures, capacity } = row;
   const title = selectProps(view, row);
@@ -145,16 +149,19 @@ export function Worker({
         </Box>
       </header>
       <div class={styles.bay}>
-        {isSized && look !== "spare" && (
-          <Pods
-            view={view}
-            blocks={blocks.filter(({ size }) => size)}
-            capacity={capacity}
-            before={system}
-            after={wanted}
-          />
-        )}
-        {!isSized && <Pods view={view} blocks={blocks} />}
+        <div class={styles.wall}>
+          {isSized && look !== "spare" && (
+            <Pods
+              view={view}
+              blocks={blocks.filter(({ size }) => size)}
+              capacity={capacity}
+              before={system}
+              after={wanted}
+            />
+          )}
+          {!isSized && <Pods view={view} blocks={blocks} />}
+        </div>
+        {hasWalkway && <div class={styles.walkway} data-end={`walkway ${key}`} />}
         {isSized ? (
           <div class={styles.foot} data-fit="chips stacks">
             {unsized.length > 0 && <Pods view={view} blocks={unsized} />}
@@ -188,7 +195,7 @@ export function Worker({
 function Reservations({ view, row, longest }: { view: View; row: Row; longest: number }): VNode {
   const { system, blocks, capacity } = row;
   return (
-    <div class={styles.reservations} style={{ width: share(capacity, longest) }} data-term="requested" data-bar>
+    <div class={styles.reservations} style={{ "--length": capacity / longest }} data-term="requested" data-bar>
       {system.size > 0 && <i style={{ width: share(system.size, capacity) }} />}
       {blocks.map(
         (block) =>

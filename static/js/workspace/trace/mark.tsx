@@ -11,8 +11,8 @@ import type { Step } from "./steps.ts";
 const ICONS: Record<string, keyof typeof STROKES> = {
   Node: "power",
   Machine: "power",
-  Service: "fork",
-  EndpointSlice: "fork",
+  Service: "signpost",
+  EndpointSlice: "signpost",
   Ingress: "door",
   PersistentVolume: "disk",
   PersistentVolumeClaim: "disk",

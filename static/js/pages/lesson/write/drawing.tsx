@@ -109,7 +109,7 @@ function drawService(service: Service, scene: Scene): VNode {
   return (
     <div>
       <p class={styles.pill} style={scene.tint(name, ns)} data-planned="service">
-        <Icon name="fork" />
+        <Icon name="signpost" />
         <b>{nameOrGap(name)}</b>
         {ports.map(({ port, target }) => (
           <code key={port}>
@@ -188,7 +188,7 @@ function drawIngress({ name, ns, routes }: Ingress, scene: Scene): VNode {
             <ul class={styles.wired}>
               <li>
                 <p class={styles.pill} style={scene.tint(route.service, ns)}>
-                  <Icon name="fork" />
+                  <Icon name="signpost" />
                   <b>{nameOrGap(route.service)}</b>
                   {route.port && <code>:{route.port}</code>}
                 </p>

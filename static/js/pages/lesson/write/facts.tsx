@@ -38,7 +38,7 @@ export function Facts({ player, subject }: { player: Player; subject: string }):
     <ul class={styles.facts} aria-label={t("Ports and labels")} tabIndex={0} data-scrolls>
       {(named.length && !isRouting ? named : facts).map(({ name, ns, ports, labels }, index) => (
         <li key={index}>
-          {isRouting ? <Icon name="fork" /> : <Cube />}
+          {isRouting ? <Icon name="signpost" /> : <Cube />}
           <b>{ns === "default" ? name : `${ns}/${name}`}</b>{" "}
           {[...ports.map((port) => `:${port}`), ...labelTexts(labels)].join(" · ")}
         </li>

@@ -63,7 +63,7 @@ export function Service({
       class={classes(stage.service, styles.service, rest.class)}
       style={{ "--app": colorOf(store, service), ...rest.style }}
     >
-      <Icon name="fork" />
+      <Icon name="signpost" />
       <span class={styles.facts}>
         <span>
           {hasKind && exists && <Note term="service">{t("Service")} </Note>}

@@ -30,7 +30,7 @@ const FONT_PX = { min: 14, max: 18 };
 const AGAIN = ["M20 12a8 8 0 1 1-2.6-5.9M19 2.5v5h-5", 2.6] as const;
 const SYMBOLS: Record<PartKey, () => VNode> = {
   routes: () => <Icon name="door" />,
-  services: () => <Icon name="fork" />,
+  services: () => <Icon name="signpost" />,
   nodes: () => <Stroke name="nodes" stroke={["M3 4h18v6.5H3zM3 13.5h18V20H3zM6.5 7.2h1M6.5 16.7h1", 1.8]} />,
   pods: Cube,
   workloads: () => <Stroke name="workloads" stroke={["M3 9h12v12H3zM6 6h12v12M9 3h12v12", 1.8]} />,

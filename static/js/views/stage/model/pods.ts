@@ -13,9 +13,8 @@ import { has, type View } from "../view.ts";
 import { amount } from "./amounts.ts";
 import { leaseHolder } from "./members.ts";
 import { type Block, present, type Queue, type Resource, type Span } from "./scene.ts";
+import { describeStall, stallMaker } from "./stalls.ts";
 
-/** A pod that uses this much more than it requests says so. */
-const BURSTING = 1.15;
 /** A pod that's this young and not ready yet is just starting. */
 const STARTUP_MS = 45_000;
 /** A longer name keeps only its start, and its last part if that's short. */
@@ -24,7 +23,8 @@ const NAME_LENGTH_MAX = 12;
 export const podKey = ({ ns, name }: PodRow): string => `${ns}/${name}`;
 export const imageTag = (image: string): string =>
   image.replace(/@.*/, "").split("/").at(-1)!.split(":")[1] ?? "latest";
-export const byAge = (a: PodRow, b: PodRow): number => a.created - b.created || a.name.localeCompare(b.name);
+type Aged = Pick<PodRow, "created" | "name">;
+export const byAge = (a: Aged, b: Aged): number => a.created - b.created || a.name.localeCompare(b.name);
 export const isFinished = ({ phase }: PodRow): boolean => phase === "Succeeded" || phase === "Failed";
 
 /** Return whether a pod is on its way to being ready. A known problem keeps it from getting there. */
@@ -126,6 +126,7 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
   const rollingOut = new Set(pods.filter(isOld).map((pod) => pod.workload));
   const newSince = newSinceOf(view);
   const related = selectedPods(store);
+  const stallOf = stallMaker(view);
   const namespaces = (app: string) => new Set(pods.filter((pod) => pod.app === app).map((pod) => pod.ns));
   const ambiguous = [...new Set(pods.map((pod) => pod.app))].filter((app) => namespaces(app).size > 1);
   return (pod) => {
@@ -135,8 +136,11 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
     const names: string[] = namesOf(store, "Pod", key);
     const isFocused = isInFocus(view, pod) || names.some((name) => view.light?.includes(name));
     const isNew = status === "ok" && isFocused && pod.created >= newSince;
-    const isBusy = status === "ok" && has(view, "usage") && pod.cpu > 0 && pod.used_cpu > BURSTING * pod.cpu;
-    const busy = has(view, "details") ? t("busy: {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) }) : t("busy");
+    const stall = stallOf(key, pod);
+    const isBusy = status === "ok" && (stall.load === "busy" || stall.load === "overloaded");
+    // The drawing shows that a pod is busy, so only Details adds a word.
+    const busy =
+      isBusy && has(view, "details") && pod.cpu > 0 && t("busy: {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) });
     const version =
       rollingOut.has(pod.workload) || (has(view, "versions") && isFocused)
         ? shorten(imageTag(pod.image).replace(/^\d+$/, "v$&"))
@@ -151,17 +155,19 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
       names,
       status,
       version,
+      stall,
       target: { kind: "Pod", key },
       name: shorten(ambiguous.includes(pod.app) && pod.ns !== "default" ? `${pod.ns}/${name}` : name),
-      label: [describePod(pod, listed), !pod.owner && t("no owner")].filter(Boolean).join(", "),
+      label: present(describePod(pod, listed), !pod.owner && t("no owner"), ...describeStall(stall)).join(", "),
       color: appColor(store, pod),
       size: isFinished(pod) ? 0 : pod[resource],
-      badge: statusBadge(store, pod, status) || (isBusy ? busy : isNew && !version ? t("new") : undefined),
+      badge: statusBadge(store, pod, status) || busy || (isNew && !version ? t("new") : undefined),
       detail: isFocused ? detailOf(view, pod, resource) : undefined,
       origin: pod.workload,
       marks: present<Block["marks"][number]>(
         !isFocused && status === "ok" && "muted",
         isNew && "new",
+        rollingOut.has(pod.workload) && !isOld(pod) && "updated",
         pod.runs && status !== "ok" && "alive",
         isBusy && "busy",
         /\bpause\b/.test(pod.image) && "placeholder",

@@ -2,6 +2,7 @@
 
 import type { PodStatus } from "../../../cluster/status.ts";
 import type { Ballot } from "../../../core/beats.ts";
+import type { Protection } from "../../../core/fact-rows.ts";
 import type { WorkloadRow } from "../../../core/rows.ts";
 import type { Claim } from "../caption/claims.ts";
 import type { Target } from "../view.ts";
@@ -56,6 +57,18 @@ export interface Tag extends Thing {
   gauge?(now: number): number;
 }
 
+/** How a pod meets its requests. */
+export interface Stall {
+  /** It's "down" while the pod isn't listening, and "closing" while a stopping pod still is. */
+  shutter?: "down" | "closing";
+  /** A Service sends requests to a port that it doesn't listen on. */
+  isMissed: boolean;
+  load: "idle" | "serving" | "busy" | "overloaded";
+  /** The requests per second that it serves, and that it could. */
+  rates?: [served: number, capacity: number];
+  protections: { kind: Protection; isActing: boolean }[];
+}
+
 /** A pod, a container or a virtual machine. */
 export interface Block extends Thing {
   name: string;
@@ -71,7 +84,8 @@ export interface Block extends Thing {
   origin?: string;
   /** The share that a virtual machine's own operating system takes. */
   guest?: number;
-  marks: ("alive" | "new" | "busy" | "muted" | "shielded" | "tolerating" | "placeholder" | "related" | "virtual")[];
+  stall?: Stall;
+  marks: ("alive" | "new" | "updated" | "departed" | "busy" | "muted" | "shielded" | "tolerating" | "placeholder" | "related" | "virtual")[];
 }
 
 /** A dead worker's wait for the next step toward recovery. */
@@ -167,6 +181,7 @@ export interface Workload extends Card {
   row: WorkloadRow;
   slots: [slot: Slot, count: number][];
   autoscalers: Card[];
+  protections: Stall["protections"];
 }
 
 export interface Queue {
@@ -174,16 +189,30 @@ export interface Queue {
   blocks: Block[];
 }
 
+/** Where requests stop. */
+export interface Place {
+  /** A request stops at the "wall" beside a pod if it has the wrong port, and outside a "machine" that it can't reach. */
+  at: "ingress" | "service" | "machine" | "pod" | "wall" | "unknown";
+  row?: string;
+  pod?: string;
+}
+
 /** Requests per second that take the same way. */
-export interface Flow {
+export interface Flow extends Place {
   /** The key of the Service that divides them among pods, or of the customers. */
   source: string;
   rate: number;
   color: string;
-  /** "retried" requests hit a dead pod first. "failed" ones without a row fail at their source, or before it if `isLost`. */
+  /** "retried" requests go on to another pod. */
   outcome: "served" | "retried" | "failed" | "idle";
-  isLost?: boolean;
-  row?: string;
+}
+
+/** The requests that have recently failed at one place. */
+export interface Pile extends Place {
+  key: string;
+  source: string;
+  isGrowing: boolean;
+  count(now: number): number;
 }
 
 /** The Ingress or a Service. */
@@ -198,8 +227,7 @@ export interface Service extends Hop {
   entrance: "ingress" | "customers" | "inside";
 }
 
-/** The shares of requests that fail and that are slow are drawn as people. */
-export type Customers = Card & { failing: number; slow: number };
+export type Customers = Card & { rps: number };
 
 export interface Traffic {
   customers?: Customers;
@@ -208,6 +236,7 @@ export interface Traffic {
   /** Lessons that haven't introduced Services leave out the word. */
   hasHeadings: boolean;
   flows: Flow[];
+  piles: Pile[];
 }
 
 export interface Caption {

@@ -1,15 +1,15 @@
-// The customers and the Services, and the ways that requests take to the pods.
+// The customers and the Services, with the requests that pass them.
 
-import { nameColor, serviceColor } from "../../../cluster/color.ts";
+import { serviceColor } from "../../../cluster/color.ts";
 import { namesOf } from "../../../cluster/inventory.ts";
-import type { ObstacleRow } from "../../../core/fact-rows.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { demandOf, healthOf, ratesOf } from "../../../state/demand.js";
 import { because, many, number, RATE_MIN, t } from "../../../words.js";
 import { has, revealsMissing, type View } from "../view.ts";
 import { buildDoor, listRules } from "./door.ts";
+import { buildPiles, CUSTOMERS, obstaclesOf, rateOf, serverFlows, serviceFlows } from "./flows.ts";
 import { shorten } from "./pods.ts";
-import { type Customers, type Flow, type Level, present, type Service, type Span, sum, type Traffic } from "./scene.ts";
+import { type Customers, type Level, present, type Service, type Span, sum, type Traffic } from "./scene.ts";
 
 /** Requests per second. */
 export interface Rates {
@@ -21,7 +21,6 @@ export interface Rates {
   routes: string[];
 }
 
-export const CUSTOMERS = "customers";
 /** A lab with only a few Services shows them all, even if customers don't reach them. */
 const FEW_SERVICES = 4;
 /** The customers' card has room for this many paths. */
@@ -53,7 +52,8 @@ export function buildTraffic(view: View): Traffic | undefined {
   const selected = store.selection?.kind === "Service" ? store.selection.key : store.follow;
   const flows = isServers
     ? serverFlows(store, Object.values(rates))
-    : sources.flatMap((key) => serviceFlows(store, key, rates[key], key === selected));
+    : sources.flatMap((key) => serviceFlows(view, key, rates[key], key === selected));
+  const piles = hasCustomers ? buildPiles(view, sources) : [];
   const isRetrying = view.explains && flows.some(({ outcome }) => outcome === "retried");
   const retrying = isRetrying ? totalOf(counted) : undefined;
   const retriedShare = retrying && retrying.slow >= RATE_MIN ? percent(retrying.slow, retrying.rps) : 0;
@@ -64,6 +64,7 @@ export function buildTraffic(view: View): Traffic | undefined {
     customers: hasCustomers ? customersOf(view, totalOf(counted)) : undefined,
     hasHeadings: !has(view, "plain"),
     flows: keys.length ? flows : flows.map((flow) => ({ ...flow, source: CUSTOMERS })),
+    piles: keys.length ? piles : piles.map((pile) => ({ ...pile, source: CUSTOMERS })),
   };
 }
 
@@ -133,8 +134,7 @@ export function customersOf(view: View, all: ReturnType<typeof totalOf>): Custom
     term: "internet",
     look: "bare",
     level: level as Level,
-    failing: level === "bad" ? errors / rps : 0,
-    slow: slow >= RATE_MIN ? slow / rps : 0,
+    rps: all.rps,
     lines: present<Span[]>(
       [{ text: t("Customers"), look: "title" }],
       [{ ...outcome, level: level as Level }],
@@ -167,11 +167,15 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
     : !total
       ? t("no ready pods")
       : many("{n} endpoint", "{n} endpoints", total);
-  const badge: Span | undefined =
-    health.level === "bad" || (problem && total)
-      ? { text: t("failing"), level: "bad", term: "failed" }
-      : !total
-        ? { text: listed, level: "bad", term: "endpoint" }
+  const isFailing = health.level === "bad" || Boolean(problem && total);
+  // Beside the workers, a pile or a detour already shows what happens to the requests.
+  const isShown = has(view, "workers") && has(view, "customers") && obstacles.some(({ at }) => at === "pod");
+  const badge: Span | undefined = !total
+    ? { text: listed, level: "bad", term: "endpoint" }
+    : isShown
+      ? undefined
+      : isFailing
+        ? { text: t("failing"), level: "bad", term: "failed" }
         : health.level === "warn" && !(view.explains && retried.length && hasIngress)
           ? { text: t("slow"), level: "warn" }
           : undefined;
@@ -198,7 +202,7 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
   return {
     key,
     badge,
-    level: badge?.level,
+    level: isFailing ? "bad" : badge?.level,
     term: has(view, "plain") ? undefined : "service",
     name: shorten(ns === "default" ? name : key),
     entrance: entranceOf(store, key, rates, hasIngress),
@@ -213,66 +217,3 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
   };
 }
 
-const rateOf = (obstacles: ObstacleRow[]): number => sum(obstacles.map(({ rate }) => rate)) / 1000;
-
-/** Return what stops the requests to a Service, including those that never reach it. */
-const obstaclesOf = (store: Tables, key: string, rates?: Rates): ObstacleRow[] =>
-  Object.values(store.table("obstacle")).filter(({ service, route }) =>
-    service ? service === key : rates?.routes.includes(route),
-  );
-
-function serviceFlows(store: Tables, source: string, rates: Rates | undefined, isSelected: boolean): Flow[] {
-  const service = store.table("service")[source];
-  const endpoints = service?.endpoints ?? [];
-  const color = service ? serviceColor(service) : "var(--app-system)";
-  const to = (pod: string, outcome: Flow["outcome"], rate: number): Flow => ({
-    source,
-    color,
-    outcome,
-    rate,
-    row: store.table("pod")[pod]?.node,
-  });
-  const stopped = obstaclesOf(store, source, rates).flatMap((obstacle): Flow[] => {
-    const [{ at, cause, pods }, rate] = [obstacle, rateOf([obstacle])];
-    const outcome = cause === "retried" ? cause : "failed";
-    if (rate < RATE_MIN) return [];
-    if (at !== "pod") return [{ source, color, outcome, rate, isLost: at === "ingress" }];
-    if (service?.listed !== undefined) return [{ source, color, outcome, rate, row: "any" }];
-    return pods.map((key) => to(key, outcome, rate / pods.length));
-  });
-  if (!rates?.rps) return isSelected && !stopped.length ? endpoints.map((key) => to(key, "idle", 0)) : stopped;
-  // Protected homework isn't told where its requests fail.
-  if (rates.errors >= RATE_MIN && !Object.keys(store.table("obstacle")).length)
-    stopped.push({ source, color, outcome: "failed", rate: rates.errors });
-  const served = Object.entries(rates.pods)
-    .filter(([, rate]) => rate > 0)
-    .map(([key, rate]) => to(key, "served", rate));
-  // A large lab doesn't say which pods respond.
-  if (service?.listed && rates.rps - rates.errors >= RATE_MIN)
-    served.push({ source, color, outcome: "served", rate: rates.rps - rates.errors, row: "any" });
-  return [...served, ...stopped];
-}
-
-function serverFlows(store: Tables, all: Rates[]): Flow[] {
-  const containers = store.table("container");
-  const to = (key: string, outcome: Flow["outcome"], rate: number): Flow => ({
-    source: CUSTOMERS,
-    color: nameColor(containers[key].app),
-    outcome,
-    rate,
-    row: containers[key].server,
-  });
-  const served = all
-    .flatMap((rates) => Object.entries(rates.pods))
-    .filter(([key, rate]) => rate > 0 && containers[key]?.serves)
-    .map(([key, rate]) => to(key, "served", rate));
-  const { errors } = totalOf(all);
-  if (errors < RATE_MIN) return served;
-  const culprits = Object.keys(containers).filter((key) => containers[key].ports.length > 0 && !containers[key].serves);
-  return [
-    ...served,
-    ...(culprits.length
-      ? culprits.map((key) => to(key, "failed", errors / culprits.length))
-      : [{ source: CUSTOMERS, color: nameColor("web"), outcome: "failed" as const, rate: errors }]),
-  ];
-}

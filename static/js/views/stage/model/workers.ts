@@ -11,6 +11,7 @@ import { has, type View } from "../view.ts";
 import { amount, freeOf, units } from "./amounts.ts";
 import { byAge, findShortage, isLeftOut, podKey, shorten } from "./pods.ts";
 import { type Block, type Countdown, present, type Resource, type Row, type Scene, type Span } from "./scene.ts";
+import { departedBlocks } from "./stalls.ts";
 import { diskTag, tagsOf, timeLeft } from "./tags.ts";
 import { followedPod, progress, timersOf } from "./timers.ts";
 
@@ -104,6 +105,8 @@ function workerRow(
   const shown = [...new Set([...usual, ...pods.filter((pod) => pod.system && culprits.includes(podKey(pod)))])].map(
     toBlock,
   );
+  for (const block of departedBlocks(view, name))
+    shown.splice(usual.filter((pod) => byAge(pod, { ...block, name: block.key.split("/")[1] }) < 0).length, 0, block);
   if (view.explains) shown.push(...strayBlocks(store, name));
   const blocks = store.table("tile")[name] && !has(view, "only") ? lettersAsBlocks(store, name) : shown;
   const capacity = machine[resource];

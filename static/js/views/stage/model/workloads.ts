@@ -9,6 +9,7 @@ import { has, type View } from "../view.ts";
 import { leaseHolder } from "./members.ts";
 import { isFinished } from "./pods.ts";
 import { type Card, present, type Span, type Workload } from "./scene.ts";
+import { sharedProtections } from "./stalls.ts";
 import { buildingsOf } from "./votes.ts";
 
 export function buildWorkloads(view: View): { heading: Span[]; workloads: Workload[]; vacancies: Card[] } {
@@ -63,6 +64,7 @@ function workloadOf(view: View, key: string, row: WorkloadRow): Workload {
     label: `${kind} ${ns}/${name}, ${t("{ready} of {wanted} ready", { ready: number(row.ready), wanted: number(row.wanted) })}`,
     color: appColor(store, { ns, app: name, system: row.system }),
     slots: slotsOf(row, counts),
+    protections: sharedProtections(view, key),
     autoscalers: has(view, "autoscalers")
       ? Object.values(store.table("autoscaler"))
           .filter(({ workload }) => workload === key)

@@ -79,7 +79,7 @@ export function ServicePanel({ kind, id }: Target): VNode {
       term="service"
       icon={
         <Emblem color={serviceColor(row)}>
-          <Icon name="fork" />
+          <Icon name="signpost" />
         </Emblem>
       }
       status={

@@ -1,4 +1,4 @@
-// The canvas under the stage. A worker draws on it where the browser allows that, so the dots cost the page nothing.
+// The canvas with the customers or dots. While they move, a worker draws on it where the browser allows that, so they cost the page nothing.
 
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -15,22 +15,25 @@ const resolved = (each: Stream): Stream => ({
 });
 
 interface Connection {
+  canvas: HTMLCanvasElement;
   show(picture: Picture): void;
   close(): void;
 }
 
-async function connect(canvas: HTMLCanvasElement): Promise<Connection> {
+async function connect(canvas: HTMLCanvasElement, mayMove: boolean): Promise<Connection> {
   const { Painter, scriptUrl } = await loadChunk(import("./painter.ts"));
   // A worker's script has to come from the page's own site.
-  if ("transferControlToOffscreen" in canvas && scriptUrl.startsWith(`${location.origin}/`)) {
+  if (mayMove && "transferControlToOffscreen" in canvas && scriptUrl.startsWith(`${location.origin}/`)) {
     const [worker, offscreen] = [new Worker(scriptUrl, { type: "module" }), canvas.transferControlToOffscreen()];
     worker.postMessage({ canvas: offscreen }, [offscreen]);
-    return { show: (picture) => worker.postMessage({ picture }), close: () => worker.terminate() };
+    return { canvas, show: (picture) => worker.postMessage({ picture }), close: () => worker.terminate() };
   }
   const painter = new Painter(canvas);
+  let latest: Picture | undefined;
   return {
-    show: (picture) => painter.show(picture),
-    close: () => painter.show({ width: 0, height: 0, scale: 1, streams: [], isRunning: false }),
+    canvas,
+    show: (picture) => painter.show((latest = picture)),
+    close: () => latest && painter.show({ ...latest, streams: [], isRunning: false }),
   };
 }
 
@@ -38,11 +41,13 @@ interface Props {
   streams: Stream[];
   /** In em. */
   height: number;
+  /** A customer's height in em, or 0 for dots. */
+  customerEm: number;
   fontPx: number;
   isRunning: boolean;
 }
 
-export function Dots({ streams, height, fontPx, isRunning }: Props): VNode {
+export function Travelers({ streams, height, customerEm, fontPx, isRunning }: Props): VNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const sent = useRef("");
   const [connection, setConnection] = useState<Connection>();
@@ -54,9 +59,9 @@ export function Dots({ streams, height, fontPx, isRunning }: Props): VNode {
   useEffect(() => onInk(() => redraw({})), []);
 
   useEffect(() => {
-    if (!hasMoved.current) return undefined;
-    const connecting = connect(canvas.current!);
-    // The picture is complete without the dots.
+    const connecting = connect(canvas.current!, hasMoved.current);
+    sent.current = "";
+    // The picture shows every cause without the crowd.
     connecting.then(setConnection, () => {});
     return () => {
       connecting.then(
@@ -66,23 +71,33 @@ export function Dots({ streams, height, fontPx, isRunning }: Props): VNode {
     };
   }, [hasMoved.current]);
 
-  // The browser copies the whole canvas in each frame, so it's no wider than the dots' ways.
-  const width = Math.ceil(
-    Math.max(1, ...streams.flatMap(({ legs }) => legs.map(({ points }) => points.at(-1)?.[0] ?? 0))) + 1,
-  );
+  // The browser copies the whole canvas in each frame, so it's no wider than the travelers' ways.
+  const xs = streams.flatMap(({ legs }) => legs.flatMap(({ points }) => points.map(([x]) => x)));
+  const width = Math.ceil(xs.reduce((most, x) => Math.max(most, x), 1) + 1);
   useLayoutEffect(() => {
-    if (!connection) return;
+    if (connection?.canvas !== canvas.current) return;
     const picture = {
       width,
       height,
+      customerEm,
       scale: fontPx * devicePixelRatio,
       isRunning: isMoving,
       streams: streams.map(resolved),
+      palette: { outline: ink("outline"), served: ink("happy"), failed: ink("basket"), retrying: ink("waiting") },
     };
     const text = JSON.stringify(picture);
     if (text !== sent.current) connection.show(picture);
     sent.current = text;
   });
 
-  return <canvas ref={canvas} class={styles.dots} style={{ width: `${width}em`, height: `${height}em` }} />;
+  // A canvas that the page has drawn on can't be handed to a worker.
+  return (
+    <canvas
+      key={String(hasMoved.current)}
+      ref={canvas}
+      class={styles.travelers}
+      style={{ width: `${width}em`, height: `${height}em` }}
+      data-travelers
+    />
+  );
 }

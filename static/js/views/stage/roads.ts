@@ -1,0 +1,197 @@
+// Lays out the roads from the customers to each pod, between things whose places have been measured. Lengths are in em.
+//
+// Each Service has one lane. It starts at the signpost, joins its own trunk beside the workers, and branches into each
+// floor. Roads only run horizontally and vertically, so a route is a list of corners.
+
+import type { Arrangement } from "./arrangement.ts";
+import { ANY_WORKER } from "./model/flows.ts";
+import type { Flow, Pile, Place, Scene, Traffic } from "./model/scene.ts";
+import type { Ends, Point, Rect } from "./wires.ts";
+
+export interface Route {
+  flow: Flow;
+  /** From where the customers come in to the Service's signpost, which all of its requests share. */
+  street: Point[];
+  /** From there to where the requests stop. It's empty if they stop on the street. */
+  lane: Point[];
+  /** How many of the lane's corners are drawn. A worker without a walkway has no room for the rest. */
+  drawn: number;
+}
+
+export interface Roads {
+  routes: Route[];
+  /** The streets of the Services that customers can reach, whether or not they get requests. */
+  streets: Point[][];
+  /** The middle of each pile's base. */
+  piles: { pile: Pile; at: Point }[];
+}
+
+/** The distance between neighboring lanes. */
+const PITCH = { trunk: 1.15, walkway: 0.26, least: 0.2 };
+/** The lanes take the lowest third of a walkway, or this much of a narrow one. */
+const LANES_EM_MIN = 0.5;
+/** Requests to a dead machine stop this far from its wall, which leaves room for their pile. */
+const DOORSTEP = 2.5;
+/** Requests that a Service can't send anywhere stop this far past its signpost. */
+const DEAD_END = 1.4;
+/** A pile is this far to the side of the place where its requests stop. */
+const PILE_OFFSET = 1.5;
+
+const last = (points: Point[]): Point => points.at(-1)!;
+
+class Planner {
+  readonly #ends: Ends;
+  readonly #sources: string[];
+  readonly #isNarrow: boolean;
+  readonly #isColumn: boolean;
+  /** The direction in which customers walk into a floor. On a phone, the street leads to the right of the workers. */
+  readonly #inward: 1 | -1;
+
+  constructor(
+    readonly traffic: Traffic,
+    { shape }: Arrangement,
+    ends: Ends,
+  ) {
+    this.#ends = ends;
+    this.#isNarrow = shape === "narrow";
+    this.#isColumn = !this.#isNarrow && shape !== "wide" && Boolean(ends.workers);
+    this.#inward = this.#isNarrow ? -1 : 1;
+    const used = new Set([...traffic.flows, ...traffic.piles].map(({ source }) => source));
+    this.#sources = [...new Set([...traffic.services.map(({ key }) => key), ...used])].filter((key) => used.has(key));
+  }
+
+  /** Return the way to the Ingress, or just into the picture. */
+  entrance(): Point[] {
+    const { street, ingress } = this.#ends;
+    if (!street) return ingress ? [[ingress.x, ingress.bottom]] : [];
+    const y = (ingress ?? street).bottom;
+    return [
+      [street.left, y],
+      [ingress?.x ?? street.right, y],
+    ];
+  }
+
+  street(source: string): Point[] {
+    const [entrance, post] = [this.entrance(), this.#ends[`post ${source}`]];
+    const service = this.traffic.services.find(({ key }) => key === source);
+    if (!post) return entrance;
+    const foot: Point = [post.x, post.bottom];
+    if (!entrance.length || service?.entrance === "inside") return [foot];
+    const [x, y] = last(entrance);
+    const sign = this.#ends[`service ${source}`]!;
+    const turn = this.#isColumn || this.#isNarrow ? x : (sign.left + (this.#ends.ingress?.right ?? x)) / 2;
+    return [entrance[0], [turn, y], [turn, foot[1]], foot];
+  }
+
+  /** Return the x of a Service's trunk in the gap beside a worker. */
+  #trunk(source: string, worker: Rect): number {
+    const { length } = this.#sources;
+    const index = this.#sources.indexOf(source);
+    const wall = this.#isNarrow ? worker.right : worker.left;
+    const walls = Object.entries(this.#ends)
+      .filter(([name]) => /^(worker|service) /.test(name) && !(this.#isNarrow && name.startsWith("service")))
+      .map(([, each]) => this.#inward * (wall - (this.#isNarrow ? each!.left : each!.right)))
+      .filter((gap) => gap > 0);
+    const edge = this.#isNarrow ? this.#ends.stage!.right - wall : wall - (this.#ends.street?.right ?? 0);
+    const gap = Math.min(edge, ...walls);
+    const doorstep = gap > DOORSTEP + length * PITCH.trunk ? DOORSTEP : 0;
+    const pitch = Math.max(PITCH.least / 2, Math.min(PITCH.trunk, (gap - doorstep) / (length + 0.6)));
+    return wall - this.#inward * (doorstep + pitch * (length - index - 0.2));
+  }
+
+  /** Return a lane's corners from a signpost to a place, and how many of them are drawn. */
+  lane(source: string, { at, row, pod }: Place, from: Point): Pick<Route, "lane" | "drawn"> {
+    const ends = this.#ends;
+    const worker = row === ANY_WORKER && !ends[`worker ${row}`] ? ends.workers : ends[`worker ${row}`];
+    const sign = ends[`service ${source}`];
+    const whole = (lane: Point[]) => ({ lane, drawn: lane.length });
+    if (at === "service" && sign && !this.#isNarrow) return whole([from, [sign.right + DEAD_END, from[1]]]);
+    if (!worker || !ends.workers) return whole([]);
+    const rank = this.#sources.length - 1 - this.#sources.indexOf(source);
+    const [walkway, target] = [ends[`walkway ${row}`], ends[`${at} ${pod}`] ?? ends[`pod ${pod}`]];
+    const pitch = walkway
+      ? Math.min(PITCH.walkway, Math.max(LANES_EM_MIN, (walkway.bottom - walkway.top) / 3) / this.#sources.length)
+      : PITCH.least;
+    const y = walkway ? walkway.bottom - pitch * (rank + 0.4) : worker.y - pitch * rank;
+    const trunk = this.#trunk(source, worker);
+    const wall = this.#isNarrow ? worker.right : worker.left;
+    const lane: Point[] = [from, ...this.#approach(source, from, worker, rank), [trunk, y]];
+    if (at === "machine" || !target) {
+      const isEntered = at !== "machine" && walkway;
+      const doorstep = Math.abs(wall - trunk) > DOORSTEP ? DOORSTEP - 0.2 : 0.1;
+      const inside = this.#isNarrow ? walkway?.right : walkway?.left;
+      return whole([...lane, [isEntered ? inside! + this.#inward : wall - this.#inward * doorstep, y]]);
+    }
+    if (walkway) return whole([...lane, [target.x, y], [target.x, target.bottom]]);
+    return { lane: [...lane, [wall, y], [target.x, y], [target.x, target.y]], drawn: lane.length + 1 };
+  }
+
+  /** Return the corners on the way to the top of a trunk. In a grid, each further column is reached from above. */
+  #approach(source: string, [x, y]: Point, worker: Rect, rank: number): Point[] {
+    const workers = this.#ends.workers!;
+    const trunk = this.#trunk(source, worker);
+    if (this.#isNarrow) {
+      const below = y + PITCH.least * (this.#sources.length - 1 - rank);
+      return [
+        [x, below],
+        [trunk, below],
+      ];
+    }
+    if (worker.left - workers.left < 1) return [[trunk, y]];
+    const [first, above] = [this.#trunk(source, workers), workers.top - PITCH.least * (rank + 1)];
+    return [
+      [first, y],
+      [first, above],
+      [trunk, above],
+    ];
+  }
+
+  route(flow: Flow): Route {
+    const street = flow.at === "ingress" || flow.at === "unknown" ? this.entrance() : this.street(flow.source);
+    const isPast = street.length > 0 && flow.at !== "ingress" && flow.at !== "unknown";
+    return { flow, street, ...(isPast ? this.lane(flow.source, flow, last(street)) : { lane: [], drawn: 0 }) };
+  }
+
+  placePile(pile: Pile): Point | undefined {
+    const { street, lane } = this.route({ ...pile, rate: 0, color: "", outcome: "failed" });
+    const [end, before] = [lane.at(-1) ?? street.at(-1), lane.at(-2)];
+    if (!end) return undefined;
+    const [walkway, worker] = [this.#ends[`walkway ${pile.row}`], this.#ends[`worker ${pile.row}`]];
+    if (pile.at === "ingress") return [end[0] + PILE_OFFSET / 2, end[1]];
+    if (!before) return [end[0] + PILE_OFFSET * 0.6, end[1]];
+    if (pile.at === "service") return [end[0] + PILE_OFFSET * 0.4, end[1] + 0.2];
+    if (pile.at === "machine") {
+      const wall = worker && (this.#isNarrow ? worker.right : worker.left);
+      return [wall ? wall - this.#inward * (this.#isNarrow ? 0.6 : 1.15) : end[0], walkway?.bottom ?? end[1] + 0.5];
+    }
+    const offset = walkway && Math.min(PILE_OFFSET + 0.4, 0.8 * (walkway.bottom - walkway.top) + 0.2);
+    return walkway ? [end[0] + this.#inward * offset!, walkway.bottom] : [end[0], end[1] + 0.9];
+  }
+}
+
+export function planRoads({ traffic }: Scene, arrangement: Arrangement, ends: Ends): Roads {
+  if (!traffic) return { routes: [], streets: [], piles: [] };
+  const planner = new Planner(traffic, arrangement, ends);
+  const streets = [planner.entrance(), ...traffic.services.map(({ key }) => planner.street(key))];
+  return {
+    routes: mergeFlows(traffic.flows).map((flow) => planner.route(flow)),
+    streets: streets.filter(({ length }) => length > 1),
+    piles: traffic.piles.flatMap((pile) => {
+      const at = planner.placePile(pile);
+      return at ? [{ pile, at }] : [];
+    }),
+  };
+}
+
+/** Requests that stop at a machine take the same way, whichever of its pods they were meant for. */
+function mergeFlows(flows: Flow[]): Flow[] {
+  const merged = new Map<string, Flow>();
+  for (const flow of flows) {
+    const key = keyOfFlow(flow);
+    merged.set(key, { ...flow, rate: flow.rate + (merged.get(key)?.rate ?? 0) });
+  }
+  return [...merged.values()];
+}
+
+export const keyOfFlow = ({ source, color, at, row, pod, outcome }: Flow): string =>
+  [source, color, at, row, at === "machine" ? "" : pod, outcome].join(" ");
