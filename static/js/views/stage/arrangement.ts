@@ -26,6 +26,8 @@ export interface Arrangement {
   fontMinPx: number;
   /** How many workers are side by side. */
   columns: number;
+  /** A narrow stage has no room for roads once its Services take several lines. */
+  hasRoads: boolean;
   /** Whether it has customers, faces and scenery, unless its pods have to shrink to chips. */
   isShop: boolean;
   /** Whether a worker has its name at its side, rather than on top. */
@@ -55,6 +57,7 @@ const CAPTION_EM = 3.6;
 const WORKER_EM = { full: 7.6, withSideLabel: 3.4, withTopLabel: 5 };
 /** The heights of the parts of a narrow stage whose workers are in one column. */
 const TOWER_EM = { floor: 4, street: 4, members: 3.3, list: 4.9 };
+const SIGNS_IN_LINE_MAX = 3;
 const ZONE_EM = 1.9;
 const IN_ONE_COLUMN = { always: 4, max: 6 };
 /** With more pods than this on a worker, those that look alike may share a tile, and then lose their names. */
@@ -131,7 +134,11 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
 
   const room = shape === "narrow" ? width : width - widthBesideWorkers(scene, shape);
   const wantsWidth = scene.isAboutSizes && rows.length <= IN_ONE_COLUMN.max;
-  const isTower = shape === "narrow" && !wantsWidth && !prefersPlain && fitsTower(scene, size.height / fontPx);
+  const services = traffic?.services ?? [];
+  const hasRoads =
+    (shape !== "narrow" && (hasWorkers(scene) || services.length <= 1)) ||
+    (services.length <= SIGNS_IN_LINE_MAX && !services.some(({ details }) => details.length));
+  const isTower = shape === "narrow" && hasRoads && !wantsWidth && !prefersPlain && fitsTower(scene, size.height / fontPx);
   const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 || isTower : !isGrid;
   const columns = isOneColumn ? 1 : rows.length > 8 && (shape === "narrow" || room > 34) ? 3 : 2;
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
@@ -141,6 +148,7 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
     fontPx,
     columns,
     isSized,
+    hasRoads,
     isShop: isOneColumn && !prefersPlain && !scene.isFleet,
     fontMinPx: isProjected ? PROJECTED_FONT_PX.last : hasManyRows ? FONT_PX.last : Math.min(fontPx, FONT_PX.min),
     hasSideLabels: isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual),
@@ -161,7 +169,7 @@ function workerSteps(
   const most = Math.max(0, ...rows.map(({ blocks }) => blocks.length));
   const hasDetails = rows.some(({ blocks }) => blocks.some(({ detail }) => detail));
   const mayStack = !isSized && (isGrid || most > PODS.apart || (shape === "narrow" && !hasDetails));
-  const narrowSizes = isTower ? ["small", "low", "tiny", "chips"] : ["small chips", "low"];
+  const narrowSizes = isTower ? ["small", "low", "tiny", "stacks", "chips"] : ["small chips", "low"];
   const sizes = shape === "narrow" ? narrowSizes : isGrid ? ["small", "chips"] : ["", "small", "low", "chips"];
   // Details gives up its name suffixes and its bars before a worker is cut off.
   const hasUsage = rows.some(({ figures }) => figures.some(({ look }) => look === "detail"));

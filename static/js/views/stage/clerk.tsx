@@ -26,7 +26,7 @@ const DROPS = [
   [25, 8.5],
   [-1.6, 11],
 ];
-const SPARKLE = "M22.5-2l1 3 3 1-3 1-1 3-1-3-3-1 3-1z";
+const SPARKLE = "M25.5 1l1 3 3 1-3 1-1 3-1-3-3-1 3-1z";
 const HOURGLASS = "M9 8h6l-6 9h6z";
 
 function moodOf({ status, marks, stall }: Block): Mood {
@@ -74,7 +74,7 @@ export function Clerk({ block }: { block: Block }): VNode {
         ))}
         <CubeEdges />
         <Face mood={mood} />
-        {status === "ghost" && <path class={styles.cross} d="M5 10l9.4 9.4M14.4 10 5 19.4" />}
+        {status === "ghost" && <path class={styles.cross} d="m6 6.5 12 12m0-12-12 12" />}
       </g>
       {stall?.shutter && <Shutter position={stall.shutter} isStopping={status === "gone"} />}
       {probe && (

@@ -118,6 +118,11 @@ function Lanes({ routes, focus }: { routes: Route[]; focus: string }): VNode {
                 data-blocked={blocked.includes(each) || undefined}
               />
             ))}
+            <path
+              class={styles.stops}
+              style={{ "--app": own[0].flow.color }}
+              d={own.map(({ flow, points }) => (flow.at === "pod" ? `${pathOf(points.slice(-1))}h0` : "")).join("")}
+            />
             <path class={styles.crosses} d={blocked.map(({ points }) => crossAt(points.at(-1)!)).join("")} />
           </g>
         );

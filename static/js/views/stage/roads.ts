@@ -31,9 +31,9 @@ const PITCH = { trunk: 1.15, walkway: 0.26, least: 0.2 };
 /** The lanes take the lowest third of a walkway, or this much of a narrow one. */
 const LANES_EM_MIN = 0.5;
 /** Requests to a dead machine stop this far from its wall, which leaves room for their pile. */
-const DOORSTEP = 2.5;
+const DOORSTEP = 3.2;
 /** Requests that a Service can't send anywhere stop this far past its signpost. */
-const DEAD_END = 1.4;
+const DEAD_END = 0.6;
 /** A pile is this far to the side of the place where its requests stop. */
 const PILE_OFFSET = 1.5;
 
@@ -152,20 +152,20 @@ class Planner {
     return { flow, street, ...(isPast ? this.lane(flow.source, flow, last(street)) : { lane: [], drawn: 0 }) };
   }
 
-  placePile(pile: Pile): Point | undefined {
-    const { street, lane } = this.route({ ...pile, rate: 0, color: "", outcome: "failed" });
-    const [end, before] = [lane.at(-1) ?? street.at(-1), lane.at(-2)];
-    if (!end) return undefined;
-    const [walkway, worker] = [this.#ends[`walkway ${pile.row}`], this.#ends[`worker ${pile.row}`]];
-    if (pile.at === "ingress") return [end[0] + PILE_OFFSET / 2, end[1]];
-    if (!before) return [end[0] + PILE_OFFSET * 0.6, end[1]];
-    if (pile.at === "service") return [end[0] + PILE_OFFSET * 0.4, end[1] + 0.2];
-    if (pile.at === "machine") {
-      const wall = worker && (this.#isNarrow ? worker.right : worker.left);
-      return [wall ? wall - this.#inward * (this.#isNarrow ? 0.6 : 1.15) : end[0], walkway?.bottom ?? end[1] + 0.5];
-    }
-    const offset = walkway && Math.min(PILE_OFFSET + 0.4, 0.8 * (walkway.bottom - walkway.top) + 0.2);
-    return walkway ? [end[0] + this.#inward * offset!, walkway.bottom] : [end[0], end[1] + 0.9];
+  placePile({ at, source, row, pod }: Pile): Point | undefined {
+    const ends = this.#ends;
+    const [walkway, worker] = [ends[`walkway ${row}`], ends[`worker ${row}`] ?? ends.workers];
+    const [sign, post, target] = [ends[`service ${source}`], ends[`post ${source}`], ends[`${at} ${pod}`]];
+    if (at === "ingress") return ends.ingress && [ends.ingress.x + PILE_OFFSET / 2, ends.ingress.bottom];
+    if (at === "service" && post && !this.#isNarrow) return [sign!.right + DEAD_END + PILE_OFFSET, post.bottom + 0.2];
+    if (at === "service") return sign && [sign.x + PILE_OFFSET / 3, post?.bottom ?? sign.bottom + 0.3];
+    if (!worker) return undefined;
+    const [wall, floor] = [this.#isNarrow ? worker.right : worker.left, walkway?.bottom ?? worker.bottom];
+    if (at === "machine") return [wall - this.#inward * (this.#isNarrow || !walkway ? 0.3 : PILE_OFFSET), floor];
+    // A pod that's gone leaves its pile inside the doorway.
+    if (!target) return [wall + this.#inward * PILE_OFFSET, floor];
+    if (!walkway) return [target.right - 0.3, target.bottom + 0.3];
+    return [target.x + this.#inward * Math.min(PILE_OFFSET + 0.4, 0.8 * (floor - walkway.top) + 0.2), floor];
   }
 }
 
@@ -174,8 +174,8 @@ export function planRoads({ traffic }: Scene, arrangement: Arrangement, ends: En
   const planner = new Planner(traffic, arrangement, ends);
   const streets = [planner.entrance(), ...traffic.services.map(({ key }) => planner.street(key))];
   return {
-    routes: mergeFlows(traffic.flows).map((flow) => planner.route(flow)),
-    streets: streets.filter(({ length }) => length > 1),
+    routes: arrangement.hasRoads ? mergeFlows(traffic.flows).map((flow) => planner.route(flow)) : [],
+    streets: arrangement.hasRoads ? streets : [],
     piles: traffic.piles.flatMap((pile) => {
       const at = planner.placePile(pile);
       return at ? [{ pile, at }] : [];

@@ -87,7 +87,7 @@ export function Stage(view: StageProps): VNode {
             <TrafficView
               view={view}
               traffic={traffic}
-              isPlain={!arrangement.isShop || Boolean(measurements?.isSmall)}
+              isPlain={arrangement.hasRoads ? !arrangement.isShop || Boolean(measurements?.isSmall) : undefined}
               form={shape === "narrow" || !hasWorkers(scene) ? "strip" : shape === "wide" ? "row" : "column"}
             />
           </div>

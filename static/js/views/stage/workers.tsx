@@ -30,7 +30,7 @@ interface Props {
 export function Workers({ view, scene, arrangement, children }: Props): VNode {
   const { rows, zones, crowd, queue, plane } = scene;
   const { columns, hasSideLabels, isSized } = arrangement;
-  const hasWalkways = columns === 1 && Boolean(scene.traffic?.customers);
+  const hasWalkways = columns === 1 && arrangement.hasRoads && Boolean(scene.traffic?.customers);
   const longest = Math.max(...rows.map((row) => Math.max(row.capacity, reserved(row) + wantedOf(row))));
   const lines = (some: Row[]) =>
     chunk(some, columns).map((line, i) => (

@@ -1,7 +1,7 @@
 // Draws a customer in profile, facing right, with the feet at the origin. A customer is one unit tall.
 
 export type Mood = "calm" | "retrying" | "served" | "failed";
-export type Palette = Record<"outline" | "served" | "failed" | "retrying", string>;
+export type Palette = Record<"outline" | "limbs" | "served" | "failed" | "retrying", string>;
 type Context = OffscreenCanvasRenderingContext2D | CanvasRenderingContext2D;
 
 export interface Pose {
@@ -48,8 +48,8 @@ export function drawCustomer(context: Context, { shirt, mood, person, stride }: 
   const hasFailed = mood === "failed";
   context.scale(1 / GRID, 1 / GRID);
   Object.assign(context, { lineCap: "round", lineJoin: "round" });
-  draw(LEGS[stride], undefined, palette.outline, 2.4);
-  if (hasFailed) draw(RAISED_ARMS, undefined, palette.outline, 2.2);
+  draw(LEGS[stride], undefined, palette.limbs, 2.4);
+  if (hasFailed) draw(RAISED_ARMS, undefined, palette.limbs, 2.2);
   draw(BODY, shirt);
   draw(HEAD, hasFailed ? palette.failed : SKINS[person]);
   draw(CUTS[person % CUTS.length], HAIRS[person], palette.outline, 1.2);
