@@ -159,6 +159,9 @@ class Diagnosis:
 
     def _explain(self, obstacle: Obstacle) -> Cause:
         pods = [pod for key in obstacle.pods if (pod := self._world.store.get(Pod, key))]
+        if obstacle.at == obstacles.POD and not pods:
+            # The proxies still use endpoints whose pods have left the API.
+            return Cause("stopping", obstacle.service)
         if obstacle.at != obstacles.INGRESS:
             return self._explain_service(obstacle.service, obstacle.cause, pods, ())
         if obstacle.cause == "unreachable":

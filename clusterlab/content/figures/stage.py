@@ -59,6 +59,7 @@ LAYERS: dict[str, tuple[str, ...]] = {
     "replicas": (),  # Only the subject's Deployment, with how many pods it wants and has.
     "template": ("template",),  # The same, with its image.
     "controller": ("controller",),  # Its latest decision, while explanations are shown.
+    "speech": (),  # One line from whichever controller's decision matters now, while explanations are shown.
     "replicasets": ("replicasets",),
     "rollout": ("rollout",),  # The pods that the latest rollout created and deleted, in order.
     "scheduler": ("scheduler",),

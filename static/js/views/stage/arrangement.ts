@@ -138,7 +138,8 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
   const hasRoads =
     (shape !== "narrow" && (hasWorkers(scene) || services.length <= 1)) ||
     (services.length <= SIGNS_IN_LINE_MAX && !services.some(({ details }) => details.length));
-  const isTower = shape === "narrow" && hasRoads && !wantsWidth && !prefersPlain && fitsTower(scene, size.height / fontPx);
+  const isTower =
+    shape === "narrow" && hasRoads && !wantsWidth && !prefersPlain && fitsTower(scene, size.height / fontPx);
   const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 || isTower : !isGrid;
   const columns = isOneColumn ? 1 : rows.length > 8 && (shape === "narrow" || room > 34) ? 3 : 2;
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
@@ -187,10 +188,11 @@ function workerSteps(
 /** The tray shrinks first, so that the scale buttons stay under the pointer. Ballots only travel in a ring, so an election keeps it for as long as possible. */
 function planeSteps(scene: Scene, shape: Shape): string[] {
   const needsRing = !hasWorkers(scene) || scene.plane?.isElecting;
-  if (shape === "narrow") return [needsRing ? "" : "flat", "", "snug"];
+  if (shape === "narrow") return [needsRing ? "" : "flat", "quiet", "snug"];
   return [
     "",
     "tray",
+    "quiet",
     "snug",
     ...(needsRing ? ["lines", "flat"] : ["flat", "lines"]),
     ...present(hasWorkers(scene) && "scrolls"),

@@ -9,7 +9,7 @@ import { CardView } from "./card.tsx";
 import { Protections } from "./clerk.tsx";
 import { Members } from "./members.tsx";
 import { type Queue, type Scene, sum, type Workload } from "./model/scene.ts";
-import { highlightProps, isSelected, keepSelection, Lines, selectProps, Tags } from "./parts.tsx";
+import { highlightProps, isSelected, keepSelection, Lines, say, selectProps, Tags } from "./parts.tsx";
 import styles from "./plane.module.css";
 import { Pods } from "./pods.tsx";
 import { has, type View } from "./view.ts";
@@ -21,7 +21,7 @@ const QUEUED_MAX = { full: 3, small: 4 };
 
 export function PlaneView({
   view,
-  scene: { plane, heading, workloads, cards, cables, queue, rows },
+  scene: { plane, heading, workloads, cards, speech, cables, queue, rows },
 }: {
   view: View;
   scene: Scene;
@@ -70,6 +70,11 @@ export function PlaneView({
             <CardView key={card.key} view={view} card={card} />
           ))}
         </div>
+      )}
+      {speech && (
+        <p class={styles.speech} data-speech={speech.key}>
+          <small data-term={speech.term}>{speech.speaker}</small> {say(view, speech.text)}
+        </p>
       )}
       {plane && queue && <QueueView view={view} queue={queue} />}
     </div>

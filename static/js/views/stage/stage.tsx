@@ -34,7 +34,20 @@ export interface StageProps extends View {
 }
 
 /** These change often, but move nothing. */
-const IMMATERIAL = new Set(["label", "names", "target", "flows", "piles", "rps", "rates", "log", "timer", "ballots", "row"]);
+const IMMATERIAL = new Set([
+  "label",
+  "names",
+  "target",
+  "flows",
+  "piles",
+  "params",
+  "rps",
+  "rates",
+  "log",
+  "timer",
+  "ballots",
+  "row",
+]);
 
 /** Describe whatever takes up room. A different number is about as wide. */
 const contentsOf = (scene: Scene): string =>

@@ -68,7 +68,9 @@ export function CustomersView({
       {...thingProps(view, customers)}
       class={styles.customers}
       data-card="customers"
-      data-more={n ? t("Each one that you see stands for about {n} requests. Failures are drawn more often.", { n }) : undefined}
+      data-more={
+        n ? t("Each one that you see stands for about {n} requests. Failures are drawn more often.", { n }) : undefined
+      }
     >
       {isPlain === undefined ? (
         <span class={styles.people} aria-hidden="true">
@@ -131,4 +133,3 @@ export function ServiceView({ view, service, hasPost }: { view: View; service: H
     </div>
   );
 }
-

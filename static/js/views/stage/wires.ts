@@ -95,4 +95,3 @@ function routeHeartbeats({ rows }: Scene, ends: Ends): Wire[] {
         ];
       });
 }
-

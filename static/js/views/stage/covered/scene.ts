@@ -190,6 +190,7 @@ function workloadOf(key: string, row: WorkloadRow, name: string): Workload {
     color: colorOf(row),
     slots: slotsOf(row, { all: replicas, ready, stale: 0, old: 0 }),
     autoscalers: [],
+    protections: [],
     lines: [present<Span>({ text: shorten(name), look: "title" }, status)],
   };
 }

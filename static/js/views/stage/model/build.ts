@@ -6,6 +6,7 @@ import { buildPlane } from "./plane.ts";
 import { blockMaker, buildQueue, findShortage } from "./pods.ts";
 import type { Scene } from "./scene.ts";
 import { buildServers } from "./servers.ts";
+import { speechOf } from "./speech.ts";
 import { cableTags } from "./tags.ts";
 import { buildTraffic } from "./traffic.ts";
 import { buildWorkers } from "./workers.ts";
@@ -42,6 +43,7 @@ export function buildScene(given: View): Scene {
     }),
     plane: control?.plane,
     cards: [...vacancies, ...(control?.cards ?? []), ...(setup.cards?.(view) ?? [])],
+    speech: control && has(view, "speech") && view.explains && !view.isQuestionOpen ? speechOf(view) : undefined,
     cables: has(view, "members") && !has(view, "buildings") ? cableTags(view, isBetweenMembers) : [],
     caption:
       !has(view, "caption") || view.hasCaption === false

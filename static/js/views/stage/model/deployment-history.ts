@@ -25,14 +25,16 @@ export type Decision = Action & { pods: string[] };
 
 const eventsOf = (store: Tables): StoryRow[] => Object.values(store.table("story"));
 
-/** Return each pod that a Deployment's ReplicaSets created or deleted, oldest first. */
-function actionsOf(store: Tables, name: string): Action[] {
+const deploymentOf = (replicaset: string): string => replicaset.replace(/-[^-]*$/, "");
+
+/** Return each pod that one Deployment's ReplicaSets, or any, created or deleted, oldest first. */
+function actionsOf(store: Tables, name?: string): Action[] {
   return eventsOf(store)
     .filter(
       ({ reason, subject }) =>
         VERBS[reason.key] &&
         subject.startsWith("Pod/default/") &&
-        reason.params.replicaset.replace(/-[^-]*$/, "") === name,
+        (!name || deploymentOf(reason.params.replicaset) === name),
     )
     .map(
       ({
@@ -44,6 +46,14 @@ function actionsOf(store: Tables, name: string): Action[] {
         },
       }) => ({ at, verb: VERBS[key]!, pod: subject.split("/").at(-1)!, replicaset, wanted, counted: have }),
     );
+}
+
+/** Return the latest decision of any ReplicaSet, if it was made after a time and after the lab opened. */
+export function recentDecision(store: Tables, since: number): (Action & { deployment: string }) | undefined {
+  const last = actionsOf(store).at(-1);
+  return last && last.at >= Math.max(since, store.table("settings").lab.opened)
+    ? { ...last, deployment: deploymentOf(last.replicaset) }
+    : undefined;
 }
 
 /** Return a row's ReplicaSets, without the empty one that a finished rollout leaves. */

@@ -140,7 +140,10 @@ export function blockMaker(view: View, resource: Resource): (pod: PodRow) => Blo
     const isBusy = status === "ok" && (stall.load === "busy" || stall.load === "overloaded");
     // The drawing shows that a pod is busy, so only Details adds a word.
     const busy =
-      isBusy && has(view, "details") && pod.cpu > 0 && t("busy: {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) });
+      isBusy &&
+      has(view, "details") &&
+      pod.cpu > 0 &&
+      t("busy: {n}%", { n: Math.round((100 * pod.used_cpu) / pod.cpu) });
     const version =
       rollingOut.has(pod.workload) || (has(view, "versions") && isFocused)
         ? shorten(imageTag(pod.image).replace(/^\d+$/, "v$&"))

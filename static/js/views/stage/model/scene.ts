@@ -85,7 +85,19 @@ export interface Block extends Thing {
   /** The share that a virtual machine's own operating system takes. */
   guest?: number;
   stall?: Stall;
-  marks: ("alive" | "new" | "updated" | "departed" | "busy" | "muted" | "shielded" | "tolerating" | "placeholder" | "related" | "virtual")[];
+  marks: (
+    | "alive"
+    | "new"
+    | "updated"
+    | "departed"
+    | "busy"
+    | "muted"
+    | "shielded"
+    | "tolerating"
+    | "placeholder"
+    | "related"
+    | "virtual"
+  )[];
 }
 
 /** A dead worker's wait for the next step toward recovery. */
@@ -184,6 +196,15 @@ export interface Workload extends Card {
   protections: Stall["protections"];
 }
 
+/** What a component believes, in its own words. */
+export interface Speech {
+  speaker: string;
+  term: string;
+  key: string;
+  params: object;
+  text: Text;
+}
+
 export interface Queue {
   card: Card;
   blocks: Block[];
@@ -262,6 +283,7 @@ export interface Scene {
   workloads: Workload[];
   /** Other cards in the control plane. */
   cards: Card[];
+  speech?: Speech;
   cables: Tag[];
   queue?: Queue;
   traffic?: Traffic;

@@ -34,7 +34,7 @@ export function stallMaker(view: View): (key: string, pod: PodRow) => Stall {
   for (const [key, rate] of Object.values(store.table("route")).flatMap(({ pods }) => pods))
     served.set(key, (served.get(key) ?? 0) + rate);
   const overloaded = Object.values(store.table("obstacle")).flatMap(({ cause, pods }) =>
-    cause === "overloaded" ? pods : [],
+    cause === "overloaded" && explains ? pods : [],
   );
   return (key, pod) => {
     const door = has(view, "shutters") && explains ? store.table("door")[key] : undefined;

@@ -216,4 +216,3 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
       : present(has(view, "details") && rate, hasCount && badge?.text !== listed && count),
   };
 }
-

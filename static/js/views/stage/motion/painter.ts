@@ -206,7 +206,11 @@ export class Painter {
     const context = this.#context;
     context.globalAlpha = Math.min(1, traveled / FADE_EM, 4 * (1 - ended));
     context.setTransform(isLeftward ? -1 : 1, 0, 0, 1, Math.round(x * scale), Math.round(y * scale));
-    context.drawImage(sprite, -Math.round(BOUNDS.left * customerEm * scale), -Math.round(BOUNDS.top * customerEm * scale));
+    context.drawImage(
+      sprite,
+      -Math.round(BOUNDS.left * customerEm * scale),
+      -Math.round(BOUNDS.top * customerEm * scale),
+    );
   }
 
   #sprite({ scale, customerEm, palette }: Picture, pose: Pose): OffscreenCanvas {

@@ -32,7 +32,9 @@ function detour(from: Point[], to: Point[]): Point[] {
 
 /** A customer stands in front of a pod's counter, and a dot goes all the way. */
 const walked = ({ lane, flow }: Route, isPlain: boolean): Point[] =>
-  !isPlain && flow.at !== "machine" && lane.length > 2 && lane.at(-1)![0] === lane.at(-2)![0] ? lane.slice(0, -1) : lane;
+  !isPlain && flow.at !== "machine" && lane.length > 2 && lane.at(-1)![0] === lane.at(-2)![0]
+    ? lane.slice(0, -1)
+    : lane;
 
 export function requestStreams(routes: Route[], isPlain: boolean): Stream[] {
   const active = routes.filter(({ flow, street }) => flow.rate > 0 && street.length > 0);
@@ -49,13 +51,14 @@ export function requestStreams(routes: Route[], isPlain: boolean): Stream[] {
     const stream = { key: keyOfFlow(flow), perSecond: perWeight * weightOf(route), isRequest: true };
     const way = leg([...street, ...walked(route, isPlain)], "calm");
     // Nothing says where these failed, so they're only seen leaving.
-    if (flow.at === "unknown" && outcome === "failed")
-      return { ...stream, legs: [leg(street.toReversed(), "failed")] };
+    if (flow.at === "unknown" && outcome === "failed") return { ...stream, legs: [leg(street.toReversed(), "failed")] };
     if (outcome !== "retried") return { ...stream, legs: [way], ending: outcome === "failed" ? "failed" : "served" };
     const others = active.filter((each) => each.flow.source === flow.source && each.flow.outcome === "served");
     const next = others[i % others.length];
     const retry = next ? detour(walked(route, isPlain), walked(next, isPlain)) : [];
-    return retry.length ? { ...stream, legs: [way, leg(retry, "retrying")], ending: "served" } : { ...stream, legs: [way] };
+    return retry.length
+      ? { ...stream, legs: [way, leg(retry, "retrying")], ending: "served" }
+      : { ...stream, legs: [way] };
   });
 }
 

@@ -83,7 +83,13 @@ export function Travelers({ streams, height, customerEm, fontPx, isRunning }: Pr
       scale: fontPx * devicePixelRatio,
       isRunning: isMoving,
       streams: streams.map(resolved),
-      palette: { outline: ink("outline"), limbs: ink("frame"), served: ink("happy"), failed: ink("basket"), retrying: ink("waiting") },
+      palette: {
+        outline: ink("outline"),
+        limbs: ink("frame"),
+        served: ink("happy"),
+        failed: ink("basket"),
+        retrying: ink("waiting"),
+      },
     };
     const text = JSON.stringify(picture);
     if (text !== sent.current) connection.show(picture);
