@@ -1,4 +1,4 @@
-// The stage's scene, arrangement, wires and caption, which are all pure functions of a lab's tables.
+// The stage's scene, arrangement, roads and caption, which are all pure functions of a lab's tables.
 // These tables are written by hand, and get their facts as an older recording does. tests/narration checks real frames.
 
 import assert from "node:assert/strict";
@@ -10,10 +10,10 @@ import { buildScene } from "../../static/js/views/stage/model/build.ts";
 import { textAt } from "../../static/js/views/stage/model/scene.ts";
 import { flightPath } from "../../static/js/views/stage/motion/flights.ts";
 import { Painter } from "../../static/js/views/stage/motion/painter.ts";
-import { requestStreams } from "../../static/js/views/stage/motion/streams.ts";
+import { figuresPerSecond, requestStreams } from "../../static/js/views/stage/motion/streams.ts";
 import { setupOfFigures } from "../../static/js/views/stage/presets.ts";
+import { planRoads } from "../../static/js/views/stage/roads.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
-import { routeWires } from "../../static/js/views/stage/wires.ts";
 
 const GIB = 2 ** 30;
 const NOW = 100_000;
@@ -69,15 +69,41 @@ const INGRESS = { ingress: { "default/shop": { rules: ["web", "pay"].map((servic
 
 const rect = (left, top, width, height) => ({ left, top, right: left + width, bottom: top + height, x: left + width / 2, y: top + height / 2 });
 
-/** Route a scene's wires, with its parts placed as on a laptop. */
-function wiresOf(scene) {
+/** Plan a scene's roads, with its parts placed as on a laptop. */
+function roadsOf(scene) {
   const arrangement = arrange(scene, LAPTOP, "laptop");
   const { columns } = arrangement;
-  const ends = { people: rect(1, 12, 7, 7), customers: rect(1, 12, 7, 7), ingress: rect(10, 14, 3, 3), workers: rect(30, 0, 36, 32), plane: rect(67, 0, 18, 32) };
-  scene.traffic.services.forEach(({ key }, i) => (ends[`service ${key}`] = rect(16, 8 + 6 * i, 7, 3)));
-  scene.rows.forEach(({ key }, i) => (ends[`worker ${key}`] = rect(30 + ((i % columns) * 36) / columns, 8 * Math.floor(i / columns), 36 / columns - 1, 7)));
-  return { ...routeWires(scene, arrangement, ends), ends };
+  const ends = { stage: rect(0, 0, 86, 34), street: rect(0, 12, 7, 5), ingress: rect(8, 12, 4, 5), workers: rect(30, 1, 36, 32), plane: rect(67, 0, 18, 32) };
+  scene.traffic.services.forEach(({ key }, i) => {
+    ends[`service ${key}`] = rect(16, 8 + 6 * i, 5, 2);
+    ends[`post ${key}`] = rect(17, 10 + 6 * i, 0.2, 2);
+  });
+  scene.rows.forEach(({ key, blocks }, i) => {
+    const { left, top } = (ends[`worker ${key}`] = rect(30 + ((i % columns) * 36) / columns, 1 + 8 * Math.floor(i / columns), 36 / columns - 1, 7));
+    if (columns === 1) ends[`walkway ${key}`] = rect(left, top + 4.5, 28, 2.5);
+    blocks.forEach((block, j) => {
+      ends[`pod ${block.key}`] = rect(left + 1 + 6 * j, top + 0.5, 3, 4);
+      if (block.stall?.isMissed) ends[`wall ${block.key}`] = rect(left + 4.5 + 6 * j, top + 2, 1, 2);
+    });
+  });
+  return { ...planRoads(scene, arrangement, ends), ends };
 }
+
+/** Return points a fifth of an em apart along some corners. */
+const samplesOf = (corners) =>
+  corners.slice(1).flatMap(([x, y], i) => {
+    const [[x0, y0], steps] = [corners[i], Math.ceil(5 * Math.hypot(x - corners[i][0], y - corners[i][1])) || 1];
+    return Array.from({ length: steps + 1 }, (_, step) => [x0 + ((x - x0) * step) / steps, y0 + ((y - y0) * step) / steps]);
+  });
+
+/** Draw a lab with facts that only the engine of today records. */
+function sceneWith(store, facts, options = {}) {
+  const tables = { ...withFacts(store.tables), ...facts };
+  return buildScene({ store: { ...store, table: (name) => tables[name] ?? {} }, setup: WHOLE_LAB, explains: true, ...options });
+}
+
+const pileRow = (fields) => ({ at: "pod", service: "default/pay", pod: "default/pay-a", node: "worker-2", created: 0, failed: 0, rate: 60_000, since: NOW - 10_000, until: null, ...fields });
+const REFUSED = { 1: { route: "pay", at: "pod", cause: "refused", rate: 60_000, service: "default/pay", pods: ["default/pay-a"] } };
 
 const isInside = ([x, y], { left, right, top, bottom }) => x > left + 0.01 && x < right - 0.01 && y > top + 0.01 && y < bottom - 0.01;
 
@@ -159,7 +185,7 @@ test("the pods that a task starts with aren't new", () => {
 
 test("during a rollout, the old version's pods show their version, and don't fade", () => {
   const scene = sceneOf(lab([pod("web-a", "worker-1", { image: "web:0" }), pod("web-b", "worker-2")]));
-  assert.deepEqual(["web-a", "web-b"].map((name) => [blockOf(scene, name).version, ...blockOf(scene, name).marks]), [["v0"], ["v1"]]);
+  assert.deepEqual(["web-a", "web-b"].map((name) => [blockOf(scene, name).version, ...blockOf(scene, name).marks]), [["v0"], ["v1", "updated"]]);
 });
 
 test("a pod that waits for its flight isn't called stuck", () => {
@@ -205,32 +231,82 @@ test("a recovery says what it cost, and stays finished when an app is scaled up"
   assert.equal(sceneOf(withTables(store, { clocks: { fault } })).caption.happened, "web has 2 of 9 pods ready.");
 });
 
-test("a Service that only other pods call is never wired to the Ingress", () => {
+test("a Service that only other pods call has no street from the Ingress", () => {
   const store = withTables(lab([...SHOP, pod("db-a", "worker-3")]), INGRESS);
   delete store.table("route").db;
   const scene = sceneOf(store);
   assert.deepEqual(scene.traffic.services.map(({ name, entrance }) => [name, entrance]), [["web", "ingress"], ["pay", "ingress"], ["db", "inside"]]);
-  assert.deepEqual(wiresOf(scene).wires.filter(({ source }) => source === "default/db"), []);
+  const { streets, ends } = roadsOf(scene);
+  const isReached = (name) => streets.some((street) => street.length > 1 && street.at(-1)[1] === ends[`post default/${name}`].bottom);
+  assert.deepEqual(["web", "pay", "db"].map(isReached), [true, true, false]);
 });
 
-test("no wire crosses a worker, and every dot stays on a wire, from 1 to 12 workers", () => {
+test("a request ends at its own pod and crosses no other worker, from 1 to 12 workers", () => {
   for (let count = 1; count <= 12; count++) {
     const pods = Array.from({ length: count }, (_, i) => pod(`web-${i}`, `worker-${i + 1}`));
     const scene = sceneOf(withTables(lab(pods, { cores: Array(count).fill(2) }), INGRESS));
-    const { wires, routes, ends } = wiresOf(scene);
-    const drawn = new Set(wires.flatMap(({ points }) => points.map(String)));
-    const ways = requestStreams(routes).flatMap(({ legs }) => legs.flatMap(({ points }) => points));
-    assert.ok(ways.length && ways.every((point) => drawn.has(String(point))));
-    assert.ok(scene.rows.every(({ key }) => !wires.some(({ points }) => points.some((point) => isInside(point, ends[`worker ${key}`])))));
+    const { routes, ends } = roadsOf(scene);
+    assert.equal(routes.length, count);
+    for (const { flow, street, lane } of routes) {
+      const [[x, y], others] = [lane.at(-1), scene.rows.filter(({ key }) => key !== flow.row)];
+      assert.ok(isInside([x, y - 0.1], ends[`pod ${flow.pod}`]));
+      assert.ok(!samplesOf([...street, ...lane]).some((point) => others.some(({ key }) => isInside(point, ends[`worker ${key}`]))));
+    }
   }
 });
 
-test("a request to a dead pod is retried on another, or bounces back to its customer if there's none", () => {
-  const { routes, ends } = wiresOf(sceneOf(withTables(lab(SHOP, { dead: "worker-2" }), INGRESS)));
-  const endOf = (outcome) => requestStreams(routes).find(({ key }) => key.endsWith(outcome)).legs.at(-1);
-  const [[x, y], bounce] = [endOf("retried").points.at(-1), endOf("failed")];
-  assert.ok(isInside([x + 0.1, y], ends["worker worker-1"]));
-  assert.ok(bounce.points.at(-1)[0] < ends.ingress.left && bounce.color === "var(--bad)");
+test("nobody enters a dead worker: a request goes on to another pod, or fails outside", () => {
+  const { routes, ends } = roadsOf(sceneOf(withTables(lab(SHOP, { dead: "worker-2" }), INGRESS)));
+  const streams = requestStreams(routes, false);
+  const [retried, failed] = ["retried", "failed"].map((outcome) => streams.find(({ key }) => key.endsWith(outcome)));
+  assert.deepEqual([retried.ending, retried.legs.at(-1).mood, failed.ending], ["served", "retrying", "failed"]);
+  assert.equal(retried.legs.at(-1).points.at(-1)[0], ends["pod default/web-a"].x);
+  assert.ok(!streams.some(({ legs }) => legs.some(({ points }) => samplesOf(points).some((point) => isInside(point, ends["worker worker-2"])))));
+});
+
+test("three times the traffic is more than twice the crowd", () => {
+  for (const rate of [160, 650]) assert.ok(figuresPerSecond(3 * rate, false) > 2 * figuresPerSecond(rate, false));
+});
+
+test("a request to the wrong port ends beside its pod, and piles up there", () => {
+  const door = { "default/pay-a": { is_open: true, capacity: 100_000, missed_by: ["default/pay"] } };
+  const scene = sceneWith(withTables(lab(SHOP), INGRESS), { door, obstacle: REFUSED, pile: { 1: pileRow() } });
+  const { routes, piles, ends } = roadsOf(scene);
+  const wall = ends["wall default/pay-a"];
+  assert.deepEqual(routes.find(({ flow }) => flow.outcome === "failed").lane.at(-1), [wall.x, wall.bottom]);
+  assert.ok(Math.abs(piles[0].at[0] - wall.x) < 2.5);
+});
+
+test("a pile grows with the lab's clock, and is cleared when its time is up", () => {
+  const counts = (row) => sceneWith(lab(SHOP), { pile: { 1: pileRow(row) } }).traffic.piles.flatMap(({ count }) => [count(NOW), count(NOW + 5_000)]);
+  assert.deepEqual(counts({ failed: 7_000 }), [607, 907]);
+  assert.deepEqual(counts({ failed: 7_000, rate: 0, until: NOW + 1_000 }), [7, 0]);
+  assert.deepEqual(counts({ failed: 7_000, rate: 0, until: NOW }), []);
+});
+
+test("a Ready pod that isn't listening has its shutter down, but only where the layer is on and nothing is being asked", () => {
+  const door = { "default/pay-a": { is_open: false, capacity: 100_000, missed_by: [] } };
+  const shutter = (options) => blockOf(sceneWith(lab(SHOP), { door }, options), "pay-a").stall.shutter;
+  assert.deepEqual([{}, { explains: false }, { setup: setupOfFigures([["workers"]]) }].map(shutter), ["down", undefined, undefined]);
+});
+
+test("a pod that has left the API keeps its place while requests still go to it", () => {
+  const names = (rate) => sceneWith(lab(SHOP), { pile: { 1: pileRow({ pod: "default/pay-z", created: 5, rate, until: NOW + 1 }) } }).rows[1].blocks.map(({ key }) => key);
+  assert.deepEqual(names(60_000), ["default/pay-a", "default/web-b", "default/pay-z"]);
+  assert.deepEqual(names(0), ["default/pay-a", "default/web-b"]);
+});
+
+test("a budget is drawn on its Deployment, and on a pod only while it refuses that pod's eviction", () => {
+  const scene = sceneWith(lab(SHOP), { protection: { "default/web-a": { budget: true }, "default/web-b": { budget: false, probe: false } } });
+  assert.deepEqual(workloadOf(scene, "web").protections, [{ kind: "budget", isActing: true }]);
+  assert.deepEqual(["web-a", "web-b"].map((name) => blockOf(scene, name).stall.protections.map(({ kind }) => kind)), [["budget"], ["probe"]]);
+});
+
+test("without the causes, failed requests are only seen leaving, and the Service says that it's failing", () => {
+  const scene = sceneWith(withTables(lab(SHOP, { dead: "worker-2" }), INGRESS), { obstacle: {}, harm: {} });
+  const { routes, piles } = roadsOf(scene);
+  assert.deepEqual(routes.filter(({ flow }) => flow.outcome !== "served").map(({ flow, lane }) => [flow.at, lane]), [["unknown", []]]);
+  assert.deepEqual([piles, scene.traffic.services[1].badge.text], [[], "failing"]);
 });
 
 test("a Service isn't blamed for the share of its requests that a dead ingress controller loses", () => {
@@ -250,7 +326,7 @@ test("the Ingress retries, and a Service doesn't", () => {
   const store = withTables(lab(SHOP, { dead: "worker-2" }), { ...INGRESS, pod: { ...lab(SHOP, { dead: "worker-2" }).table("pod"), nginx: pod("nginx-a", "worker-1", { ns: "ingress-nginx", system: true }) } });
   store.table("route").web.slow = 30_000;
   const { ingress, services } = sceneOf(store).traffic;
-  assert.deepEqual([ingress.badge.text, ...services.map(({ badge }) => badge?.text)], ["25% retried", undefined, "failing"]);
+  assert.deepEqual([ingress.badge.text, ...services.map(({ level }) => level)], ["25% retried", undefined, "bad"]);
 });
 
 test("a pod flies past the other workers instead of over them", () => {
@@ -263,14 +339,14 @@ test("a pod flies past the other workers instead of over them", () => {
 test("the stage changes its shape with its room, and a large screen barely magnifies", () => {
   const four = sceneOf(lab(SHOP, { cores: [2, 2, 2, 2] }));
   const summary = (scene, size) => (({ shape, columns, fontPx }) => [shape, columns, fontPx])(arrange(scene, size, "laptop"));
-  assert.deepEqual([LAPTOP, { width: 806, height: 554 }, PHONE, { width: 1920, height: 854 }].map((size) => summary(four, size)), [["wide", 1, 16], ["tight", 1, 16], ["narrow", 2, 16], ["wide", 1, 19]]);
+  assert.deepEqual([LAPTOP, { width: 806, height: 554 }, PHONE, { width: 1920, height: 854 }].map((size) => summary(four, size)), [["wide", 1, 16], ["tight", 1, 16], ["narrow", 1, 16], ["wide", 1, 19]]);
   assert.deepEqual(summary(sceneOf(lab(SHOP, { cores: Array(12).fill(2) })), LAPTOP), ["stacked", 3, 16]);
   assert.ok(arrange(four, { width: 1280, height: 600 }, "projector").fontPx >= 18);
 });
 
 test("a laptop's panel leaves up to six workers in rows, where a smaller screen stacks them or makes a grid", () => {
   const summary = (count, size, display) => (({ shape, columns }) => [shape, columns])(arrange(sceneOf(lab(SHOP, { cores: Array(count).fill(2) })), size, display));
-  for (const [count, size, onSmallScreen] of [[4, { width: 565, height: 631 }, ["narrow", 2]], [4, { width: 480, height: 602 }, ["narrow", 2]], [6, { width: 791, height: 524 }, ["tight", 2]], [6, { width: 966, height: 373 }, ["tight", 2]]]) {
+  for (const [count, size, onSmallScreen] of [[4, { width: 565, height: 631 }, ["narrow", 1]], [4, { width: 480, height: 402 }, ["narrow", 2]], [6, { width: 791, height: 524 }, ["tight", 2]], [6, { width: 966, height: 373 }, ["tight", 2]]]) {
     assert.deepEqual(summary(count, size, "laptop"), ["tight", 1]);
     assert.deepEqual(summary(count, size, "other"), onSmallScreen);
   }
@@ -342,9 +418,9 @@ test("a picture that only counts votes on changes plays no election", () => {
   assert.deepEqual(["count", "votes", "election"].map(ballots), [0, 0, 1]);
 });
 
-test("the wire to a running worker is blocked if all of its endpoints have crashed", () => {
-  const { wires } = wiresOf(sceneOf(lab([pod("web-a", "worker-1"), pod("web-b", "worker-2", { reality: "crashed" })])));
-  assert.deepEqual(wires.filter(({ isBlocked }) => isBlocked).map(({ row }) => row), ["worker-2"]);
+test("a request to a crashed pod enters its worker before it's retried", () => {
+  const { routes } = roadsOf(sceneOf(lab([pod("web-a", "worker-1"), pod("web-b", "worker-2", { reality: "crashed" })])));
+  assert.deepEqual(routes.filter(({ flow }) => flow.outcome === "retried").map(({ flow }) => [flow.at, flow.pod]), [["pod", "default/web-b"]]);
 });
 
 test("without a quorum, the tally stays short and the survivor isn't blamed", () => {
@@ -387,10 +463,10 @@ test("a paused picture requests no frames, and only keeps the dots of streams th
   context.after(() => delete globalThis.requestAnimationFrame);
   let colors = [];
   const canvas = { getContext: () => pen };
-  const pen = { canvas, clearRect: () => (colors = []), fill: () => colors.push(pen.fillStyle), setTransform() {}, beginPath() {}, arc() {} };
+  const pen = { canvas, clearRect: () => (colors = []), fill: () => colors.push(pen.fillStyle), setTransform() {}, resetTransform() {}, beginPath() {}, arc() {} };
   const painter = new Painter(canvas);
   for (const color of ["red", "blue"]) {
-    painter.show({ width: 10, height: 10, scale: 1, isRunning: false, streams: [{ key: color, perSecond: 20, legs: [{ points: [[0, 0], [5, 0]], color }] }] });
+    painter.show({ width: 10, height: 10, scale: 1, isRunning: false, customerEm: 0, streams: [{ key: color, perSecond: 20, isRequest: true, legs: [{ points: [[0, 0], [5, 0]], color, mood: "calm" }] }] });
     assert.deepEqual([...new Set(colors)], [color]);
   }
   assert.equal(frames, 0);
@@ -462,12 +538,12 @@ test("with the cable cut, the Deployments say which building has saved them", ()
 });
 
 test("requests that find no ingress controller never travel to a Service, in any shape", () => {
-  const scene = { rows: [], traffic: { services: [{ key: "web", entrance: "ingress" }], flows: [{ source: "web", outcome: "failed", rate: 9, isLost: true }] } };
-  const ends = { people: rect(1, 1, 7, 7), ingress: rect(10, 14, 3, 3), workers: rect(30, 0, 36, 32), "service web": rect(16, 20, 7, 3) };
+  const scene = { rows: [], traffic: { services: [{ key: "web", entrance: "ingress" }], flows: [{ source: "web", outcome: "failed", rate: 9, at: "ingress" }], piles: [] } };
+  const ends = { street: rect(1, 1, 7, 7), "post web": rect(17, 23, 0.2, 2), ingress: rect(10, 14, 3, 3), workers: rect(30, 0, 36, 32), "service web": rect(16, 20, 7, 3) };
 
   for (const shape of ["wide", "stacked", "tight"]) {
-    const [{ entry }] = routeWires(scene, { shape, columns: 1 }, ends).routes;
-    assert.ok(entry.flat().every(([x]) => x <= ends.ingress.right), shape);
+    const [{ street, lane }] = planRoads(scene, { shape, hasRoads: true }, ends).routes;
+    assert.ok(street.length > 1 && [...street, ...lane].every(([x]) => x <= ends.ingress.right), shape);
   }
 });
 
