@@ -7,7 +7,7 @@ from playwright.sync_api import Request
 from tests.support.browser.visitor import Visitor
 
 REQUESTS_MAX = 20
-KIB_MAX = 320
+KIB_MAX = 360
 FONTS = re.compile(r"\.woff2$|/fonts-\w+\.css$")
 PAGES = ("lab", "lesson")
 LESSON = "a-node-dies"

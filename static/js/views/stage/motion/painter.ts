@@ -63,8 +63,6 @@ const ENDING_EM = { served: 3, failed: 5.5 };
 const FADE_EM = 0.8;
 const STEP_SECONDS_MAX = 0.1;
 const WARM_UP_SECONDS = 20;
-/** The browser copies the whole canvas for each frame, and a walk looks no better with more of them. */
-const FRAME_MS_MIN = 28;
 
 function locate({ stream: { legs, ending }, traveled }: Traveler): Position | undefined {
   let [left, isLeftward] = [traveled, false];
@@ -121,26 +119,15 @@ export class Painter {
     });
     for (let seconds = 0; startsOver && seconds < WARM_UP_SECONDS; seconds += STEP_SECONDS_MAX)
       this.#step(STEP_SECONDS_MAX);
-    if (this.#frame) return;
-    this.#paintedAt = performance.now();
-    this.#paint(picture);
-    this.#requestFrame();
-  }
-
-  #requestFrame(): void {
-    const { isRunning, streams } = this.#picture!;
-    this.#frame = isRunning && streams.length ? requestAnimationFrame((time) => this.#tick(time)) : 0;
+    if (!this.#frame) this.#tick((this.#paintedAt = performance.now()));
   }
 
   #tick(time: number): void {
     const picture = this.#picture!;
-    const isLast = !picture.isRunning || !picture.streams.length;
-    if (isLast || time - this.#paintedAt >= FRAME_MS_MIN) {
-      if (picture.isRunning) this.#step(Math.min(STEP_SECONDS_MAX, (time - this.#paintedAt) / 1000));
-      this.#paintedAt = time;
-      this.#paint(picture);
-    }
-    this.#requestFrame();
+    if (picture.isRunning) this.#step(Math.max(0, Math.min(STEP_SECONDS_MAX, (time - this.#paintedAt) / 1000)));
+    this.#paintedAt = time;
+    this.#paint(picture);
+    this.#frame = picture.isRunning && picture.streams.length ? requestAnimationFrame((next) => this.#tick(next)) : 0;
   }
 
   /** Requests enter at even intervals, and each belongs to the stream that's owed the most. */
