@@ -41,7 +41,7 @@ def test_a_fix_is_compared_with_the_failure_and_what_if_goes_back(visit):
     expect(page.locator("#chaos figure")).to_have_count(2)
     before, now = page.locator("#chaos figure").all()
     expect(before.locator("[data-pile='machine worker-3']")).to_be_visible()
-    expect(before.locator("[data-kind=Service][data-level=bad]")).to_have_text("pay")
+    expect(before.locator("[data-kind=Service][data-level=bad]")).to_contain_text("100% fail")
     expect(now.locator("[data-kind=Service][data-level=bad]")).to_have_count(0)
     assert visitor.axe_violations() == []
     page.keyboard.press("Escape")

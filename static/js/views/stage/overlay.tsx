@@ -3,28 +3,19 @@
 import type { VNode } from "preact";
 import { t } from "../../words.js";
 import type { Arrangement } from "./arrangement.ts";
+import { Lanes, Paths } from "./lanes.tsx";
 import type { Measurements } from "./measure.ts";
-import type { Flow, Plane, Scene } from "./model/scene.ts";
+import type { Plane, Scene } from "./model/scene.ts";
 import { heartbeatStreams, requestStreams } from "./motion/streams.ts";
 import { Travelers } from "./motion/travelers.tsx";
 import styles from "./overlay.module.css";
 import { PileView } from "./piles.tsx";
-import { planRoads, type Route } from "./roads.ts";
+import { planRoads } from "./roads.ts";
 import { has, type View } from "./view.ts";
-import { type Ends, pathOf, type Point, rounded, routeWires } from "./wires.ts";
+import { crossAt, type Ends, pathOf, rounded, routeWires } from "./wires.ts";
 
 /** A customer is about as tall as a floor's walkway, and never covers a pod's name. */
-const CUSTOMER_EM = { max: 1.9, share: 0.72 };
-const CROSS = 0.22;
-const crossAt = ([x, y]: Point): string =>
-  pathOf([
-    [x - CROSS, y - CROSS],
-    [x + CROSS, y + CROSS],
-  ]) +
-  pathOf([
-    [x - CROSS, y + CROSS],
-    [x + CROSS, y - CROSS],
-  ]);
+const CUSTOMER_EM = { max: 2, share: 0.76 };
 
 interface Props {
   view: View;
@@ -44,7 +35,7 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
   const box = { viewBox: `0 0 ${width} ${height}`, style: { width: `${width}em`, height: `${height}em` } };
   const walkway = Object.entries(ends).find(([name]) => name.startsWith("walkway "))?.[1];
   const customerEm = Math.min(CUSTOMER_EM.max, walkway ? CUSTOMER_EM.share * (walkway.bottom - walkway.top) : Infinity);
-  const paved = [...streets, ...(isPlain ? [] : routes.map(({ lane }) => lane))].filter(({ length }) => length > 1);
+  const wall = !isPlain && arrangement.shape !== "narrow" ? ends.workers?.left : undefined;
   const streams = [
     ...requestStreams(routes, isPlain),
     ...(has(view, "timers") ? heartbeatStreams(wires, beatsPerSecond()) : []),
@@ -52,7 +43,8 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
   return (
     <div class={styles.overlay} aria-hidden="true" data-dots={isPlain || undefined}>
       <svg {...box} class={styles.wires}>
-        <path class={styles.streets} d={paved.map((corners) => pathOf(rounded(corners))).join("")} />
+        <path class={styles.streets} d={streets.map((corners) => pathOf(rounded(corners))).join("")} />
+        {wall !== undefined && <Paths routes={routes} />}
         {wires.map(({ kind, points, row }, i) => (
           <path key={i} d={pathOf(points)} data-wire={kind} data-to={row} />
         ))}
@@ -65,7 +57,7 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
         />
       </svg>
       <svg {...box} class={styles.lanes}>
-        <Lanes routes={routes} focus={store.selection?.kind === "Service" ? store.selection.key : store.follow} />
+        <Lanes routes={routes} wall={wall} focus={store.selection?.kind === "Service" ? store.selection.key : store.follow} />
       </svg>
       {piles.map(({ pile, at }) => (
         <PileView key={pile.key} view={view} pile={pile} at={at} />
@@ -86,48 +78,6 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
         </div>
       )}
     </div>
-  );
-}
-
-/** Each Service's lanes are drawn together, so that crossings are clean. A lane that serves anyone covers those that don't. */
-function Lanes({ routes, focus }: { routes: Route[]; focus: string }): VNode {
-  const drawn = routes
-    .filter(({ drawn }) => drawn > 1)
-    .map(({ flow, lane, drawn }) => ({ flow, points: rounded(lane.slice(0, drawn)) }))
-    .sort((a, b) => Number(a.flow.outcome === "served") - Number(b.flow.outcome === "served"));
-  const isServed = ({ source, pod }: Flow) =>
-    drawn.some(({ flow }) => flow.source === source && flow.pod === pod && flow.outcome === "served");
-  return (
-    <>
-      {[...new Set(drawn.map(({ flow }) => flow.source))].map((source) => {
-        const own = drawn.filter(({ flow }) => flow.source === source);
-        const blocked = own.filter(({ flow }) => flow.outcome !== "idle" && !isServed(flow));
-        return (
-          <g key={source} data-faded={(focus && focus !== source) || undefined}>
-            <path class={styles.verge} d={own.map(({ points }) => pathOf(points)).join("")} />
-            {own.map((each, i) => (
-              <path
-                key={i}
-                d={pathOf(each.points)}
-                style={{ "--app": each.flow.color }}
-                data-wire={each.flow.outcome}
-                data-service={source}
-                data-to={each.flow.row}
-                data-to-pod={each.flow.pod}
-                data-at={each.flow.at}
-                data-blocked={blocked.includes(each) || undefined}
-              />
-            ))}
-            <path
-              class={styles.stops}
-              style={{ "--app": own[0].flow.color }}
-              d={own.map(({ flow, points }) => (flow.at === "pod" ? `${pathOf(points.slice(-1))}h0` : "")).join("")}
-            />
-            <path class={styles.crosses} d={blocked.map(({ points }) => crossAt(points.at(-1)!)).join("")} />
-          </g>
-        );
-      })}
-    </>
   );
 }
 

@@ -1,4 +1,4 @@
-// A heap of dropped baskets, or of dots, at a place where requests have failed. Each further basket takes three times as many.
+// A heap of dropped baskets, or of dots, at a place where requests have failed. Each further basket takes four times as many.
 
 import type { VNode } from "preact";
 import { many } from "../../words.js";
@@ -9,18 +9,16 @@ import type { Point } from "./wires.ts";
 
 /** Each basket's place and tilt, in the order in which they're dropped. */
 const HEAP = [
-  [0, 0, -8],
-  [-9, 0, 14],
-  [9, 0, -22],
-  [-4.5, -6.5, -24],
-  [4.5, -6.5, 18],
-  [0, -13, -10],
-  [-17, 0, -70],
-  [-12.5, -6.5, 40],
-  [-8, -13, 30],
+  [0, 0, -6],
+  [12.5, 0, 12],
+  [6, -9, -16],
+  [-12.5, 0, -14],
+  [-6.5, -9, 14],
+  [0, -18, 5],
 ];
-const GROWTH = 3;
-const BASKET = "M-5-6.5h10l-1.6 6.5h-6.8zM-2.8-6.5a2.8 3.4 0 0 1 5.6 0";
+const GROWTH = 4;
+const BASKET = "M-6.5-9h13l-1.8 9h-9.4z";
+const CROSS = "M-2-6.5l4 4m0-4-4 4";
 
 export const heapSize = (count: number): number =>
   count > 0 ? Math.min(HEAP.length, 1 + Math.floor(Math.log(Math.max(1, count)) / Math.log(GROWTH))) : 0;
@@ -40,9 +38,11 @@ export function PileView({ view, pile, at: [x, y] }: { view: View; pile: Pile; a
       data-more={many("{n} request failed here.", "{n} requests failed here.", Math.max(1, Math.round(count)))}
     >
       {HEAP.slice(0, size).map(([dx, dy, tilt], i) => (
-        <g key={i} transform={`translate(${dx} ${dy})`}>
-          <path d={BASKET} transform={`rotate(${tilt} 0 -3)`} />
-          <circle cy="-4" r="3.8" />
+        <g key={i} transform={`translate(${dx} ${dy}) rotate(${tilt} 0 -4)`}>
+          <polyline points="-4,-9 -2.5,-13 2.5,-13 4,-9" fill="none" />
+          <path d={BASKET} />
+          <path d={CROSS} />
+          <circle cy="-5" r="5" />
         </g>
       ))}
     </svg>

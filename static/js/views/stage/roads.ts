@@ -27,7 +27,7 @@ export interface Roads {
 }
 
 /** The distance between neighboring lanes. */
-const PITCH = { trunk: 1.15, walkway: 0.26, least: 0.2 };
+const PITCH = { trunk: 1.45, walkway: 0.26, least: 0.2 };
 /** The lanes take the lowest third of a walkway, or this much of a narrow one. */
 const LANES_EM_MIN = 0.5;
 /** Requests to a dead machine stop this far from its wall, which leaves room for their pile. */
@@ -118,7 +118,7 @@ class Planner {
     const lane: Point[] = [from, ...this.#approach(source, from, worker, rank), [trunk, y]];
     if (at === "machine" || !target) {
       const isEntered = at !== "machine" && walkway;
-      const doorstep = Math.abs(wall - trunk) > DOORSTEP ? DOORSTEP - 0.2 : 0.1;
+      const doorstep = walkway && Math.abs(wall - trunk) > DOORSTEP ? DOORSTEP - 0.2 : 0.1;
       const inside = this.#isNarrow ? walkway?.right : walkway?.left;
       return whole([...lane, [isEntered ? inside! + this.#inward : wall - this.#inward * doorstep, y]]);
     }
@@ -162,8 +162,9 @@ class Planner {
     if (!worker) return undefined;
     const [wall, floor] = [this.#isNarrow ? worker.right : worker.left, walkway?.bottom ?? worker.bottom];
     if (at === "machine") return [wall - this.#inward * (this.#isNarrow || !walkway ? 0.3 : PILE_OFFSET), floor];
-    // A pod that's gone leaves its pile inside the doorway.
-    if (!target) return [wall + this.#inward * PILE_OFFSET, floor];
+    // A pod that's gone leaves its pile at the far end of the floor, where it blames no other pod.
+    const far = this.#isNarrow ? (walkway ?? worker).left : (walkway ?? worker).right;
+    if (!target) return [far - (this.#inward * PILE_OFFSET) / 2, floor];
     if (!walkway) return [target.right - 0.3, target.bottom + 0.3];
     return [target.x + this.#inward * Math.min(PILE_OFFSET + 0.4, 0.8 * (floor - walkway.top) + 0.2), floor];
   }
@@ -175,7 +176,7 @@ export function planRoads({ traffic }: Scene, arrangement: Arrangement, ends: En
   const streets = [planner.entrance(), ...traffic.services.map(({ key }) => planner.street(key))];
   return {
     routes: arrangement.hasRoads ? mergeFlows(traffic.flows).map((flow) => planner.route(flow)) : [],
-    streets: arrangement.hasRoads ? streets : [],
+    streets: arrangement.hasRoads ? streets.filter(({ length }) => length > 1) : [],
     piles: traffic.piles.flatMap((pile) => {
       const at = planner.placePile(pile);
       return at ? [{ pile, at }] : [];

@@ -55,6 +55,17 @@ export function rounded(corners: Point[]): Point[] {
 export const pathOf = (points: Point[]): string =>
   `M${points.map(([x, y]) => `${x.toFixed(2)} ${y.toFixed(2)}`).join("L")}`;
 
+const CROSS = 0.22;
+export const crossAt = ([x, y]: Point): string =>
+  pathOf([
+    [x - CROSS, y - CROSS],
+    [x + CROSS, y + CROSS],
+  ]) +
+  pathOf([
+    [x - CROSS, y + CROSS],
+    [x + CROSS, y - CROSS],
+  ]);
+
 export function routeWires(scene: Scene, arrangement: Arrangement, ends: Ends): Wire[] {
   const links = (scene.plane?.links ?? []).flatMap(({ from, to, isDown }): Wire[] => {
     const [a, b] = [ends[`member ${from}`], ends[`member ${to}`]];

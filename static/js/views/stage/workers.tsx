@@ -129,6 +129,7 @@ export function Worker({
       data-node={key}
       data-end={`worker ${key}`}
       data-look={look}
+      data-sized={isSized || undefined}
       data-over={row.isOver || undefined}
       data-member={row.isMember || undefined}
     >

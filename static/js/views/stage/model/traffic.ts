@@ -168,17 +168,16 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
       ? t("no ready pods")
       : many("{n} endpoint", "{n} endpoints", total);
   const isFailing = health.level === "bad" || Boolean(problem && total);
-  // Beside the workers, a pile or a detour already shows what happens to the requests.
+  // Beside the workers, a pile or a detour shows what happens to the requests, so a badge only adds the rate.
   const isShown = has(view, "workers") && has(view, "customers") && obstacles.some(({ at }) => at === "pod");
+  const share = rates && health.level === "bad" && t("{n}% fail", { n: percent(rates.errors - lost, rates.rps - lost) });
   const badge: Span | undefined = !total
     ? { text: listed, level: "bad", term: "endpoint" }
-    : isShown
-      ? undefined
-      : isFailing
-        ? { text: t("failing"), level: "bad", term: "failed" }
-        : health.level === "warn" && !(view.explains && retried.length && hasIngress)
-          ? { text: t("slow"), level: "warn" }
-          : undefined;
+    : isFailing
+      ? { text: (isShown && share) || t("failing"), level: "bad", term: "failed" }
+      : health.level === "warn" && !isShown && !(view.explains && retried.length && hasIngress)
+        ? { text: t("slow"), level: "warn" }
+        : undefined;
   const code =
     (has(view, "labels") && Object.entries(row?.selector ?? {})[0]?.join("=")) ||
     (has(view, "addresses") && row?.cluster_ip);
@@ -202,7 +201,7 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
   return {
     key,
     badge,
-    level: isFailing ? "bad" : badge?.level,
+    level: badge?.level,
     term: has(view, "plain") ? undefined : "service",
     name: shorten(ns === "default" ? name : key),
     entrance: entranceOf(store, key, rates, hasIngress),

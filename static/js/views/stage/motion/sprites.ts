@@ -1,7 +1,7 @@
 // Draws a customer in profile, facing right, with the feet at the origin. A customer is one unit tall.
 
 export type Mood = "calm" | "retrying" | "served" | "failed";
-export type Palette = Record<"outline" | "limbs" | "served" | "failed" | "retrying", string>;
+export type Palette = Record<"outline" | "halo" | "served" | "failed" | "retrying", string>;
 type Context = OffscreenCanvasRenderingContext2D | CanvasRenderingContext2D;
 
 export interface Pose {
@@ -17,7 +17,7 @@ const SKINS = ["#f6cfa8", "#c98b5e", "#ffe0c4", "#8d5a3b", "#e8b587"];
 const HAIRS = ["#2b2540", "#6b3f26", "#e0a63a", "#2b2540", "#a9a4b8"];
 export const PEOPLE = SKINS.length;
 /** The room that a sprite needs around its feet. */
-export const BOUNDS = { left: 0.55, right: 0.55, top: 1.42, bottom: 0.08 };
+export const BOUNDS = { left: 0.55, right: 0.55, top: 1.42, bottom: 0.12 };
 
 /** The paths are on a grid on which a customer is 32 tall. */
 const GRID = 32;
@@ -48,8 +48,10 @@ export function drawCustomer(context: Context, { shirt, mood, person, stride }: 
   const hasFailed = mood === "failed";
   context.scale(1 / GRID, 1 / GRID);
   Object.assign(context, { lineCap: "round", lineJoin: "round" });
-  draw(LEGS[stride], undefined, palette.limbs, 2.4);
-  if (hasFailed) draw(RAISED_ARMS, undefined, palette.limbs, 2.2);
+  // A pale edge keeps a customer apart from the next one, and from the night.
+  draw([LEGS[stride], BODY, HEAD].join(""), undefined, palette.halo, 4.4);
+  draw(LEGS[stride], undefined, palette.outline, 2.4);
+  if (hasFailed) draw(RAISED_ARMS, undefined, palette.outline, 2.2);
   draw(BODY, shirt);
   draw(HEAD, hasFailed ? palette.failed : SKINS[person]);
   draw(CUTS[person % CUTS.length], HAIRS[person], palette.outline, 1.2);

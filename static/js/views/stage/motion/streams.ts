@@ -6,11 +6,11 @@ import { type Point, rounded, type Wire } from "../wires.ts";
 import type { Leg, Stream } from "./painter.ts";
 
 /** The default shop gets this many figures per second. More traffic gets more, but not quite in proportion. */
-const USUAL = { figures: 2.3, requests: 650 };
+const USUAL = { figures: 1.6, requests: 650 };
 const GROWTH = 0.8;
-const FIGURES_PER_SECOND = { min: 0.5, max: 9 };
+const FIGURES_PER_SECOND = { min: 0.5, max: 7 };
 /** Dots are smaller and faster than customers. */
-const DOTS_PER_FIGURE = 3;
+const DOTS_PER_FIGURE = 4;
 /** Even a few failures are worth seeing, so they get this share of the figures in all. */
 const TROUBLE_SHARE_MIN = 0.2;
 const HEARTBEATS_PER_SECOND_MAX = 1.2;

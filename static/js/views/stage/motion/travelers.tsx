@@ -85,7 +85,7 @@ export function Travelers({ streams, height, customerEm, fontPx, isRunning }: Pr
       streams: streams.map(resolved),
       palette: {
         outline: ink("outline"),
-        limbs: ink("frame"),
+        halo: ink("halo"),
         served: ink("happy"),
         failed: ink("basket"),
         retrying: ink("waiting"),
