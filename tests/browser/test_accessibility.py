@@ -233,7 +233,9 @@ def test_shortcuts_and_animations_can_be_turned_off(visit: Visit) -> None:
     visitor.wait_for_redraw()
     expect(page.locator("#terminal")).to_be_hidden()
     assert page.evaluate("document.getAnimations().length") == 0
-    assert page.locator("[data-trails] + canvas").get_attribute("width") is None
+    # A crowd that stands still is drawn once, without a worker.
+    expect(page.locator("[data-travelers]")).to_have_attribute("width", re.compile(r"\d+"))
+    assert page.workers == []
     visitor.show_tab("terminal")
     page.locator("#terminal textarea").press("x")
     visitor.wait_for_prompt("x")

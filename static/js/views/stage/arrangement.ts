@@ -51,7 +51,7 @@ const SQUEEZED_EM = 5;
 const INGRESS_EM = 5;
 const NARROW_EM = 35;
 /** A worker needs this width to have its name on its left. */
-const SIDE_LABELS_EM = { shop: 22, usual: 28, sized: 34 };
+const SIDE_LABELS_EM = { usual: 28, sized: 34 };
 const CAPTION_EM = 3.6;
 /** A worker's height with full-size pods, and the least that it can have. */
 const WORKER_EM = { full: 7.6, withSideLabel: 3.4, withTopLabel: 5 };
@@ -153,7 +153,7 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
     hasRoads,
     isShop,
     fontMinPx: isProjected ? PROJECTED_FONT_PX.last : hasManyRows ? FONT_PX.last : Math.min(fontPx, FONT_PX.min),
-    hasSideLabels: isTower || needsLowRows || room / columns >= SIDE_LABELS_EM[isSized ? "sized" : isShop && traffic?.customers ? "shop" : "usual"],
+    hasSideLabels: isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual),
     // On a narrow stage, all parts take their steps together, and the first one only lowers the pods.
     steps: {
       traffic: [...(shape === "narrow" ? [""] : []), "", "snug", "small"],

@@ -11,7 +11,16 @@ const SHRINK = 0.92;
 /** A projector's text only gets smaller than this as a last resort. */
 const READABLE_PX = 18;
 
+/** In the shop, smaller pods are better than a second line, whose lanes would pass behind the first. */
+const wraps = (part: HTMLElement): boolean =>
+  part.matches("[data-shop] [data-side]:not([data-fit~=low], [data-fit~=chips])") &&
+  [...part.querySelectorAll<HTMLElement>("[data-wall] > *")].some(({ firstElementChild, lastElementChild }) => {
+    const [first, last] = [firstElementChild, lastElementChild] as (HTMLElement | null)[];
+    return first && last!.offsetTop >= first.offsetTop + first.offsetHeight;
+  });
+
 const overflows = (part: HTMLElement): boolean =>
+  wraps(part) ||
   part.offsetHeight > part.parentElement!.offsetHeight + 1 ||
   [...part.querySelectorAll("[data-ring]")].some((ring) => ring.scrollWidth > ring.clientWidth + 1);
 

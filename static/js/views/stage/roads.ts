@@ -1,7 +1,7 @@
 // Lays out the roads from the customers to each pod, between things whose places have been measured. Lengths are in em.
 //
 // Each Service has one lane. It starts at the signpost, joins its own trunk beside the workers, and branches into each
-// floor. Roads only run horizontally and vertically, so a route is a list of corners.
+// floor. A route is a list of corners.
 
 import type { Arrangement } from "./arrangement.ts";
 import { ANY_WORKER } from "./model/flows.ts";
@@ -27,7 +27,7 @@ export interface Roads {
 }
 
 /** The distance between neighboring lanes. */
-const PITCH = { trunk: 1.45, walkway: 0.26, least: 0.2 };
+const PITCH = { trunk: 1.3, walkway: 0.26, least: 0.2 };
 /** The lanes take the lowest third of a walkway, or this much of a narrow one. */
 const LANES_EM_MIN = 0.5;
 /** Requests to a dead machine stop this far from its wall, which leaves room for their pile. */
@@ -115,14 +115,18 @@ class Planner {
     const y = walkway ? walkway.bottom - pitch * (rank + 0.4) : worker.y - pitch * rank;
     const trunk = this.#trunk(source, worker);
     const wall = this.#isNarrow ? worker.right : worker.left;
-    const lane: Point[] = [from, ...this.#approach(source, from, worker, rank), [trunk, y]];
+    // Outdoors, the lanes spread over the whole doorway. They come together just inside it.
+    const doorway = walkway && !this.#isNarrow ? walkway.bottom - walkway.top : 0;
+    const outdoors = doorway ? walkway!.bottom - (doorway * 0.9 * (rank + 0.45)) / this.#sources.length : y;
+    const lane: Point[] = [from, ...this.#approach(source, from, worker, rank), [trunk, outdoors]];
     if (at === "machine" || !target) {
       const isEntered = at !== "machine" && walkway;
       const doorstep = walkway && Math.abs(wall - trunk) > DOORSTEP ? DOORSTEP - 0.2 : 0.1;
       const inside = this.#isNarrow ? walkway?.right : walkway?.left;
-      return whole([...lane, [isEntered ? inside! + this.#inward : wall - this.#inward * doorstep, y]]);
+      return whole([...lane, [isEntered ? inside! + this.#inward : wall - this.#inward * doorstep, outdoors]]);
     }
-    if (walkway) return whole([...lane, [target.x, y], [target.x, target.bottom]]);
+    const ramp: Point[] = doorway ? [[wall + 0.1, outdoors], [wall + doorway / 2, y]] : [];
+    if (walkway) return whole([...lane, ...ramp, [target.x, y], [target.x, target.bottom]]);
     return { lane: [...lane, [wall, y], [target.x, y], [target.x, target.y]], drawn: lane.length + 1 };
   }
 

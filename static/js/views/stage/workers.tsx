@@ -150,7 +150,7 @@ export function Worker({
         </Box>
       </header>
       <div class={styles.bay}>
-        <div class={styles.wall}>
+        <div class={styles.wall} data-wall>
           {isSized && look !== "spare" && (
             <Pods
               view={view}
