@@ -389,7 +389,7 @@ OBSTACLE_PODS_MAX = 200
 """Pods listed for each cause of a route's failures."""
 
 PILES_MAX = 48
-"""Places whose failed requests are counted separately. Beyond this, a pod's failures count for its Service."""
+"""Places whose failed requests are counted separately. Beyond this, a Service's other pods share one count."""
 
 OUTAGES_KEPT_MAX = 20
 """Recent outages that a lab keeps."""

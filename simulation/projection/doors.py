@@ -9,7 +9,7 @@ from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.world import World
 from simulation.projection.deltas import Row, Rows, update_rows
 from simulation.projection.dirty_set import DirtySet
-from simulation.projection.pod_state import is_listening
+from simulation.projection.pod_state import is_closing, is_listening
 
 TargetPorts = dict[str, list[int]]
 """The TCP ports that each Service sends to one pod."""
@@ -57,6 +57,7 @@ def _door_row(world: World, key: str, targets: TargetPorts | None) -> Row | None
     is_open = is_listening(world, pod)
     return {
         "is_open": is_open,
+        "is_closing": is_closing(world, pod),
         "capacity": capacity_of(world, pod),
         "missed_by": sorted(
             service

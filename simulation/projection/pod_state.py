@@ -33,6 +33,13 @@ def is_listening(world: World, pod: Pod) -> bool:
     return any(each.ports != () and each.serves_from <= world.now for each in processes)
 
 
+def is_closing(world: World, pod: Pod) -> bool:
+    """Return whether a pod is still listening, although its kubelet has begun to stop it."""
+    machine = world.machines.get(pod.spec.node_name)
+    processes = processes_of(machine, pod.metadata.uid) if machine else ()
+    return any(each.stopping for each in processes) and is_listening(world, pod)
+
+
 def state_of(world: World, pod: Pod, status: str = "") -> str:
     """Return a pod's `PodStatus` (see `static/js/cluster/status.ts`). Pass kubectl's `status` if it's known."""
     node, phase, ready = pod.spec.node_name, pod.status.phase, is_ready(pod)

@@ -11,13 +11,13 @@ from simulation.kube.kubelet.hooks import PRE_STOP
 from simulation.kube.objects.pod import Pod, PodSpec
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.pods import get_condition, is_ready
+from simulation.kube.rules.pods import get_condition
 from simulation.kube.scheduler.plugins import inter_pod_affinity, pod_topology_spread
 from simulation.kube.world import World
 from simulation.kubectl.cmd import drain
 from simulation.projection.deltas import Row, Rows, update_rows
 from simulation.projection.dirty_set import DirtySet
-from simulation.projection.pod_state import is_listening, is_running
+from simulation.projection.pod_state import is_closing, is_running
 from simulation.terminal.world import TerminalWorld
 
 SPREAD_REJECTIONS = (
@@ -50,16 +50,21 @@ class ProtectionTable:
             return None
         row = dict(_list_own_protections(world, pod))
         if any(covers_pod(budget, pod) for budget in budgets):
-            row["budget"] = key in self._blocked
+            row["budget"] = key in self._blocked and pod.metadata.deletion_timestamp is None
         return row or None
 
 
 def _list_own_protections(world: World, pod: Pod) -> Iterator[tuple[str, bool]]:
-    spec, is_stopping = pod.spec, pod.metadata.deletion_timestamp is not None
-    if any(each.readiness_probe for each in spec.containers):
-        yield "probe", not is_stopping and not is_ready(pod) and is_running(world, pod)
+    spec, is_deleted = pod.spec, pod.metadata.deletion_timestamp is not None
+    if probed := [each.name for each in spec.containers if each.readiness_probe]:
+        # The pod's own Ready condition isn't enough, because the node controller also clears it.
+        is_failing = any(
+            each.name in probed and each.state.running and not each.ready
+            for each in pod.status.container_statuses
+        )
+        yield "probe", is_failing and not is_deleted and is_running(world, pod)
     if any((each.rest.get("lifecycle") or {}).get(PRE_STOP) for each in spec.containers):
-        yield "pre-stop", is_stopping and is_listening(world, pod)
+        yield "pre-stop", is_closing(world, pod)
     if _has_spread_rule(spec):
         scheduled = None if spec.node_name else get_condition(pod, "PodScheduled")
         yield (

@@ -26,7 +26,7 @@ SHORTEST_GAP, LONGEST_GAP = 250, 10 * SECOND
 """The minimum and maximum lab time between samples. A leaderless period lasts about a second and needs a frame."""
 CHANGE_MS, COUNTDOWN_MS = 800, 160
 STEP_EVENTS, EVENT_WORK, ROW_WORK = 2_000, 50, 10
-VISIBLE_FIELDS = frames.DIAGRAM_FIELDS | {"problem": (), "story": ()}
+VISIBLE_FIELDS = frames.DIAGRAM_FIELDS | {"door": ("is_open",), "problem": (), "story": ()}
 """A lab counts as idle as long as these tables and fields don't change."""
 OMITTED = "…"
 

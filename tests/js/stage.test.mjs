@@ -270,7 +270,8 @@ test("three times the traffic is more than twice the crowd", () => {
 
 test("a request to the wrong port ends beside its pod, and piles up there", () => {
   const door = { "default/pay-a": { is_open: true, capacity: 100_000, missed_by: ["default/pay"] } };
-  const scene = sceneWith(withTables(lab(SHOP), INGRESS), { door, obstacle: REFUSED, pile: { 1: pileRow() } });
+  const route = { pay: { service: "default/pay", rps: 60_000, ok: 0, slow: 0, failed: { refused: 60_000 }, pods: [] } };
+  const scene = sceneWith(withTables(lab(SHOP), INGRESS), { door, route, obstacle: REFUSED, pile: { 1: pileRow() } });
   const { routes, piles, ends } = roadsOf(scene);
   const wall = ends["wall default/pay-a"];
   assert.deepEqual(routes.find(({ flow }) => flow.outcome === "failed").lane.at(-1), [wall.x, wall.bottom]);
@@ -307,6 +308,14 @@ test("without the causes, failed requests are only seen leaving, and the Service
   const { routes, piles } = roadsOf(scene);
   assert.deepEqual(routes.filter(({ flow }) => flow.outcome !== "served").map(({ flow, lane }) => [flow.at, lane]), [["unknown", []]]);
   assert.deepEqual([piles, scene.traffic.services[1].badge.text], [[], "failing"]);
+});
+
+test("an older recording doesn't guess where requests to living pods failed", () => {
+  const store = lab(SHOP);
+  store.table("route").web.failed = { "app-error": 45_000 };
+  const { flows, piles } = sceneOf(store).traffic;
+  const web = flows.filter(({ source }) => source === "default/web").map(({ outcome, at, rate }) => [outcome, at, rate]);
+  assert.deepEqual([web, piles], [[["served", "pod", 7.5], ["served", "pod", 7.5], ["failed", "unknown", 45]], []]);
 });
 
 test("a Service isn't blamed for the share of its requests that a dead ingress controller loses", () => {

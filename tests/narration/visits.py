@@ -1,5 +1,6 @@
 """Random visits. A visit is a starting point and a script, in which `watch N` lets N seconds pass on screen."""
 
+import json
 import random
 import re
 from functools import cache
@@ -15,6 +16,11 @@ SMALL = [e for e in catalogue.names() if e not in (catalogue.LARGE, "gateway", "
 STARTS = [*SMALL, *SMALL, *[catalogue.DEFAULT] * 8, catalogue.LARGE]
 """Seeds go through these in turn."""
 SHOPS = [catalogue.DEFAULT, "shop-v2", catalogue.DEFAULT, "shop-v2", "three-zones"]
+SLOW_PROXIES = "slow-proxies"
+"""The default lab, with proxies that hear of a deleted pod late, and an image that stops abruptly."""
+SLOW_PROXIES_OVERLAY = """{settings: {endpoint_removal_delay: 4000},
+  images: [{name: shop.local/abrupt, extends: shop.local/web, stop_time: 0s}]}"""
+NO_RETRIES = "kubectl annotate ingress shop nginx.ingress.kubernetes.io/proxy-next-upstream=off"
 
 
 class Visit(NamedTuple):
@@ -31,7 +37,11 @@ def parse_visit(text):
 
 @cache
 def snapshot_of(start):
-    return first_snapshot(Genesis(7, start, catalogue.free_lab_content(start), CREATED_AT))
+    name = catalogue.DEFAULT if start == SLOW_PROXIES else start
+    content = catalogue.free_lab_content(name)
+    if start == SLOW_PROXIES:
+        content = catalogue.with_overlay(content, SLOW_PROXIES_OVERLAY)
+    return first_snapshot(Genesis(7, name, content, CREATED_AT))
 
 
 @cache
@@ -65,6 +75,48 @@ def overlapping_visit(seed):
     lines += rng.sample(repairs, rng.randint(0, len(repairs)))
     script = [each for line in lines for each in (line, f"watch {rng.choice((2, 5, 10, 20))}")]
     return Visit(f"overlapping seed {seed}", start, [*script[:-1], f"watch {rng.choice((5, 45))}"])
+
+
+def weakness_visit(seed):
+    """Return two or three weaknesses or protections, each put to the test, and sometimes a failure among them."""
+    rng, lines = random.Random(f"weakness {seed}"), [NO_RETRIES] if seed % 2 else []
+    for _ in range(rng.randint(2, 3)):
+        app, worker = rng.choice(("web", "cart", "pay")), f"worker-{rng.randint(1, 4)}"
+        lines += rng.choice(list(weaknesses(app, worker).values())).split("; ")
+        if rng.random() < 0.4:
+            menu = list(_menu(rng, _world_of(SLOW_PROXIES)))
+            lines += [rng.choices(menu, [weight for weight, *_ in menu])[0][1], "watch 10"]
+    return Visit(f"weakness seed {seed}", SLOW_PROXIES, lines)
+
+
+def weaknesses(app, worker):
+    """Return the scripts that show each shutter and protection on one of the shop's apps, from SLOW_PROXIES."""
+
+    def patch(container={}, **pod):
+        spec = {"containers": [{"name": app, **container}], **pod}
+        return (
+            f"kubectl patch deploy {app} -p '{json.dumps({'spec': {'template': {'spec': spec}}})}'"
+        )
+
+    abrupt, selector = {"image": "shop.local/abrupt:1.4"}, {"matchLabels": {"app": app}}
+    hook = {"lifecycle": {"preStop": {"sleep": {"seconds": 8}}}}
+    apart = {"labelSelector": selector, "topologyKey": "topology.kubernetes.io/zone"}
+    spread = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}}
+    large = {"resources": {"requests": {"cpu": "1500m"}}}
+    port = f"kubectl patch service {app} -p '{json.dumps({'spec': {'ports': [{'port': 80, 'targetPort': 9000}]}})}'"
+    load = f"load 1500/s http://shop.local/{app.removeprefix('web')}"
+    most = {"web": 8, "cart": 6, "pay": 3}[app]
+    return {
+        "wrong port": f"{port}; watch 4; {port.replace('9000', '8080')}; watch 3",
+        "selector": f"kubectl set selector service {app} app=typo; watch 4; kubectl set selector service {app} app={app}; watch 3",
+        "no probe": f"{patch({'image': 'shop.local/pay:1.5', 'readinessProbe': None})}; watch 12",
+        "abrupt stop": f"{patch(abrupt)}; wait 60; watch 2; delete-one {app}; watch 8",
+        "preStop": f"{patch(abrupt | hook)}; wait 90; watch 2; delete-one {app}; watch 12",
+        "budget": f"kubectl create pdb {app} --selector=app={app} --max-unavailable=0; watch 2; kubectl drain {worker} --ignore-daemonsets --force; watch 12",
+        "spread": f"{patch(affinity=spread)}; watch 3; kubectl scale deploy/{app} --replicas=3; watch 8",
+        "priority": f"kubectl create priorityclass high --value=1000; watch 1; {patch(large, priorityClassName='high')}; watch 8",
+        "flash sale": f"{load}; watch 4; kubectl autoscale deploy {app} --max={most} --cpu=50%; wait 25; watch 3; wait 90; watch 3",
+    }
 
 
 def _list_workarounds(line):

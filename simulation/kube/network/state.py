@@ -135,6 +135,7 @@ class Pile(State):
     """When `rate` last changed, or requests were last dropped."""
     service: str = ""
     pod: str = ""
+    """A pile at POD without one is shared by the pods that don't have their own."""
     node: str = ""
     """The pod's node. Like `created`, it's kept after the pod is gone."""
     created: Instant = 0

@@ -35,7 +35,8 @@ export interface LostRow {
 /** Where some of a route's requests fail, or where they go first if the `cause` is "retried". */
 export interface ObstacleRow {
   route: string;
-  at: "ingress" | "service" | "pod";
+  /** Only an older recording leaves it "unknown". */
+  at: "ingress" | "service" | "pod" | "unknown";
   cause: string;
   rate: number;
   service: string;
@@ -46,9 +47,9 @@ export interface ObstacleRow {
 
 /** The requests that have recently failed at one place. See simulation/projection/piles.py. */
 export interface PileRow {
-  at: ObstacleRow["at"];
+  at: "ingress" | "service" | "pod";
   service: string;
-  /** The pod may have left the API since. */
+  /** The pod may have left the API since. It's empty if too many pods fail to count each one. */
   pod: string;
   node: string;
   created: number;
@@ -63,6 +64,8 @@ export interface PileRow {
 /** Whether a pod behind a Service really accepts connections. */
 export interface DoorRow {
   is_open: boolean;
+  /** It's still open, but its kubelet has begun to stop it. */
+  is_closing: boolean;
   /** In thousandths of a request per second. */
   capacity: number;
   /** The Services that send it requests on a port that it doesn't listen on. */

@@ -89,7 +89,9 @@ function harmsOf({ route = {}, service = {}, pod = {}, lost = {} }: State): Pick
     for (const [error, rate] of entries(failed)) {
       const controllers = keys(pod).filter((each) => pod[each].ns === "ingress-nginx" && isDead(each));
       const isAtIngress = controllers.length > 0 && (!key || (error === "connect-timeout" && served.length > 0));
-      add(isAtIngress || !key ? "ingress" : dead.length ? "pod" : "service", error, rate, dead);
+      const isAtPod = dead.length > 0 && ["connect-timeout", "gave-up", "refused"].includes(error);
+      const behind = error === "no-endpoints" ? "service" : isAtPod ? "pod" : "unknown";
+      add(isAtIngress || !key ? "ingress" : behind, error, rate, dead);
       const pods = (isAtIngress ? controllers : own).filter((each) => lost[pod[each].node]?.recovered === false);
       const cause = !pods.length ? error : !isAtIngress ? "node" : error === "unreachable" ? "no-ingress" : "ingress";
       const id = pods.length ? cause : `${cause} ${key}`;

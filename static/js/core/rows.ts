@@ -204,6 +204,9 @@ export interface AutoscalerRow {
   live: MetricSum[];
   memory?: Record<string, number>;
   looked_at: number | null;
+  /** The pods at its last check, how many the metrics called for, and how many it settled on. */
+  pods: number;
+  recommended: number | null;
   wanted: number;
   trouble: string;
   limited_by: string;

@@ -4,7 +4,7 @@ import pytest
 
 from clusterlab.runtime.host.exam_frames import ExamFrameFolder
 from simulation.lab.lab import Lab, RefusedCommand
-from simulation.projection.frame import FrameFolder
+from simulation.projection.frame import CAUSE_TABLES, FrameFolder
 from simulation.scenarios.runner import Runner
 from tests.narration.stories import JournaledLab
 from tests.support.engine.terminals import a_lab, do
@@ -176,9 +176,9 @@ def test_protected_homework_and_exams_get_no_causes():
 
     def causes(folder):
         folder.subscribe(["problems"])
-        return folder.snapshot().keys() & {"harm", "obstacle", "outage", "problem"}
+        return folder.snapshot().keys() & CAUSE_TABLES
 
-    assert len(causes(FrameFolder(lab))) == 4
+    assert len(causes(FrameFolder(lab))) == len(CAUSE_TABLES)
     assert not causes(ExamFrameFolder(lab))
     lab.sessions.state.is_protected = True
     assert not causes(FrameFolder(lab))

@@ -86,6 +86,8 @@ def unfreeze_proxy_cache(cluster: NetworkCluster, machine: str) -> None:
 
 def solve(cluster: NetworkCluster, event: Event) -> None:
     """Update the running totals, and compute the rates from now on."""
+    # A thawed lab solves where the original finds itself up to date, so both must remove the same piles.
+    piles.remove_expired(cluster)
     _solve(cluster, event)
     # A command can still arrive in this instant, as in a paused lab, and its change needs another solve.
     cluster.traffic.state.solve_due = -1

@@ -11,8 +11,11 @@ import type { Rates } from "./traffic.ts";
 export const CUSTOMERS = "customers";
 /** A large lab doesn't say which worker gets a request. */
 export const ANY_WORKER = "any";
+const ANYWHERE: Place = { at: "machine", row: ANY_WORKER };
 /** With these causes, a request may never have reached its pod's machine. */
 const UNANSWERED = ["retried", "connect-timeout", "gave-up"];
+/** The engine divides requests among pods in whole thousandths. */
+const ROUNDING_ERROR = 0.005;
 
 export const rateOf = (obstacles: ObstacleRow[]): number => sum(obstacles.map(({ rate }) => rate)) / 1000;
 
@@ -24,7 +27,12 @@ export const obstaclesOf = (store: Tables, key: string, rates?: Rates): Obstacle
 
 /** Proxies can go on sending requests to a pod that has left the API. Its pile remembers where it ran. */
 const nodeOf = (store: Tables, pod: string): string | undefined =>
-  store.table("pod")[pod]?.node ?? Object.values(store.table("pile")).find((pile) => pile.pod === pod)?.node;
+  store.table("pod")[pod]?.node || Object.values(store.table("pile")).find((pile) => pile.pod === pod)?.node;
+
+const isServed = (store: Tables, pod: string): boolean =>
+  Object.values(store.table("route")).some(({ pods }) => pods.some(([key]) => key === pod));
+
+const isLarge = (store: Tables): boolean => Boolean(store.table("census").pods);
 
 function isUnreachable(store: Tables, node: string): boolean {
   const machine = store.table("machine")[node];
@@ -32,14 +40,49 @@ function isUnreachable(store: Tables, node: string): boolean {
 }
 
 /** Return where a request ends that was sent to a pod, and wasn't served. */
-function placeOfFailure(view: View, service: string, pod: string, isUnanswered: boolean): Place {
+function placeOfFailure(view: View, service: string, pod: string, isUnanswered: boolean, node?: string): Place {
   const { store } = view;
-  const row = nodeOf(store, pod);
-  if (store.table("service")[service]?.listed !== undefined) return { at: "machine", row: ANY_WORKER };
+  if (isLarge(store)) return ANYWHERE;
+  const row = node || nodeOf(store, pod);
   if (!row) return { at: "unknown" };
+  // A StatefulSet's pod may have come back on another worker.
+  if ((store.table("pod")[pod]?.node ?? row) !== row) return { at: "machine", row };
   if (isUnanswered && isUnreachable(store, row)) return { at: "machine", row, pod };
   const isMissed = has(view, "shutters") && view.explains && store.table("door")[pod]?.missed_by.includes(service);
-  return { at: isMissed ? "wall" : "pod", row, pod };
+  return { at: isMissed && !isServed(store, pod) ? "wall" : "pod", row, pod };
+}
+
+const isAppError = ({ cause }: ObstacleRow): boolean => cause.startsWith("app-");
+
+/** Return a pod's part of an obstacle's rate, as the engine divides it for the piles. */
+function rateAt(store: Tables, obstacle: ObstacleRow, pod: string): number {
+  const handled = new Map(isAppError(obstacle) ? store.table("route")[obstacle.route]?.pods : []);
+  const weightOf = (key: string) => handled.get(key) || 1;
+  return (rateOf([obstacle]) * weightOf(pod)) / sum(obstacle.pods.map(weightOf));
+}
+
+/** A pod's rate includes the requests that it answers too late or with an error. Return only the successful ones. */
+function servedRates(
+  store: Tables,
+  { pods, rps, errors }: Rates,
+  obstacles: ObstacleRow[],
+  isLocated: boolean,
+): [string, number][] {
+  const at = (key: string) => obstacles.filter((each) => each.pods.includes(key));
+  const answered = Object.entries(pods).map(([key, rate]) => {
+    const appErrors = at(key).filter(isAppError);
+    return {
+      key,
+      rate: rate - sum(appErrors.map((each) => rateAt(store, each, key))),
+      mayFail: !isLocated || at(key).some(({ cause }) => cause === "gave-up"),
+    };
+  });
+  // Only the total says how many more of them failed.
+  const excess = Math.max(0, sum(answered.map(({ rate }) => rate)) - (rps - errors));
+  const share = excess / sum(answered.map(({ rate, mayFail }) => (mayFail ? rate : 0)));
+  return answered
+    .map(({ key, rate, mayFail }): [string, number] => [key, mayFail ? rate * (1 - share) : rate])
+    .filter(([, rate]) => rate > ROUNDING_ERROR);
 }
 
 export function serviceFlows(view: View, source: string, rates: Rates | undefined, isSelected: boolean): Flow[] {
@@ -54,13 +97,15 @@ export function serviceFlows(view: View, source: string, rates: Rates | undefine
     ...place,
   });
   const atPod = (pod: string): Place => ({ at: "pod", pod, row: nodeOf(store, pod) });
-  const stopped = obstaclesOf(store, source, rates).flatMap((obstacle): Flow[] => {
+  const obstacles = obstaclesOf(store, source, rates);
+  const stopped = obstacles.flatMap((obstacle): Flow[] => {
     const [{ at, cause, pods }, rate] = [obstacle, rateOf([obstacle])];
     const outcome = cause === "retried" ? cause : "failed";
     if (rate < RATE_MIN) return [];
     if (at !== "pod") return [flow(outcome, rate, { at })];
+    if (isLarge(store)) return [flow(outcome, rate, ANYWHERE)];
     return pods.map((pod) =>
-      flow(outcome, rate / pods.length, placeOfFailure(view, source, pod, UNANSWERED.includes(cause))),
+      flow(outcome, rateAt(store, obstacle, pod), placeOfFailure(view, source, pod, UNANSWERED.includes(cause))),
     );
   });
   if (!rates?.rps)
@@ -70,11 +115,10 @@ export function serviceFlows(view: View, source: string, rates: Rates | undefine
   // Protected homework isn't told where its requests fail.
   if (rates.errors >= RATE_MIN && !Object.keys(store.table("obstacle")).length)
     stopped.push(flow("failed", rates.errors, { at: "unknown" }));
-  const served = Object.entries(rates.pods)
-    .filter(([, rate]) => rate > 0)
-    .map(([key, rate]) => flow("served", rate, atPod(key)));
+  const isLocated = stopped.every(({ at }) => at !== "unknown");
+  const served = servedRates(store, rates, obstacles, isLocated).map(([key, rate]) => flow("served", rate, atPod(key)));
   if (service?.listed && rates.rps - rates.errors >= RATE_MIN)
-    served.push(flow("served", rates.rps - rates.errors, { at: "machine", row: ANY_WORKER }));
+    served.push(flow("served", rates.rps - rates.errors, ANYWHERE));
   return [...served, ...stopped];
 }
 
@@ -112,9 +156,9 @@ export function buildPiles(view: View, services: string[]): Pile[] {
   const { store } = view;
   const groups = new Map<string, { place: Place; source: string; rows: PileRow[] }>();
   for (const row of Object.values(store.table("pile"))) {
-    const { at, service, pod, until } = row;
+    const { at, service, pod, node, until } = row;
     if ((at !== "ingress" && !services.includes(service)) || (until !== null && until <= store.readAt)) continue;
-    const place: Place = at === "pod" ? placeOfFailure(view, service, pod, true) : { at };
+    const place: Place = at === "pod" ? placeOfFailure(view, service, pod, true, node) : { at };
     const key = [place.at, { service, machine: place.row, pod, wall: pod, ingress: "", unknown: "" }[place.at]]
       .filter(Boolean)
       .join(" ");

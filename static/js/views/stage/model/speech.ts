@@ -71,14 +71,17 @@ function quote<Key extends keyof Lines>(
 const nameOf = (key: string): string => key.split("/").at(-1)!;
 const podsOf = (store: Tables): [string, PodRow][] => Object.entries(store.table("pod"));
 
-/** Return what a ReplicaSet counts, if a Deployment has only one that has pods. */
+const autoscalerOf = (store: Tables, workload: string) =>
+  Object.values(store.table("autoscaler")).find((each) => each.workload === workload);
+
+/** Return what a ReplicaSet counts, if a Deployment has only one that has pods, and the user sets their number. */
 function countsOf(store: Tables, workload: string): (Counts & { pods: PodRow[] }) | undefined {
   const row: WorkloadRow | undefined = store.table("workload")[workload];
   const pods = Object.values(store.table("pod")).filter(
     (pod) => pod.workload === workload && pod.deleting === null && !isFinished(pod),
   );
   const isSettled = row?.kind === "Deployment" && new Set(pods.map(({ owner }) => owner)).size === 1;
-  return isSettled && pods.length === row.wanted
+  return isSettled && pods.length === row.wanted && !autoscalerOf(store, workload)?.wanted
     ? { app: row.name, wanted: row.wanted, counted: pods.length, pods }
     : undefined;
 }
@@ -111,17 +114,17 @@ function lostNode(store: Tables): Speech | undefined {
 function endpoints(store: Tables): Speech | undefined {
   for (const { at, service, pods } of Object.values(store.table("obstacle"))) {
     const [row, app] = [store.table("service")[service], nameOf(service)];
-    if (!row?.endpoints) continue;
-    const labels = Object.entries(row.selector);
+    const labels = Object.entries(row?.selector ?? {});
+    // The controller leaves a Service without a selector alone.
+    if (!labels.length || !row.endpoints) continue;
     const isSelected = ([, pod]: [string, PodRow]) =>
       pod.ns === row.ns && labels.every(([name, value]) => pod.labels[name] === value);
-    if (at === "service" && labels.length && !podsOf(store).some(isSelected))
+    if (at === "service" && !podsOf(store).some(isSelected))
       return quote("endpoints", "finds-none", { app, selector: labels.map((label) => label.join("=")).join(",") });
     for (const key of pods) {
       const [pod, door] = [store.table("pod")[key], store.table("door")[key]];
-      const [port, ...otherPorts] = row.target_ports;
-      if (door?.missed_by.includes(service) && typeof port === "number" && !otherPorts.length)
-        return quote("endpoints", "lists-port", { app, port });
+      const [port, ...otherPorts] = door?.missed_by.includes(service) ? row.target_ports : [];
+      if (typeof port === "number" && !otherPorts.length) return quote("endpoints", "lists-port", { app, port });
       const isListed = row.endpoints.includes(key);
       if (door && !door.is_open && pod.runs && pod.ready && isListed) return quote("endpoints", "lists-ready", { app });
       if (!isListed && (!pod || pod.deleting !== null)) return quote("endpoints", "has-removed", { app });
@@ -134,11 +137,11 @@ function overload(store: Tables): Speech | undefined {
   const [workload] = Object.values(store.table("obstacle")).flatMap(({ apps }) => apps ?? []);
   if (!workload) return undefined;
   const app = nameOf(workload);
-  const autoscaler = Object.values(store.table("autoscaler")).find((each) => each.workload === workload);
-  if (autoscaler?.limited_by === "TooManyReplicas")
+  const autoscaler = autoscalerOf(store, workload);
+  if (autoscaler?.limited_by === "TooManyReplicas" && autoscaler.wanted === autoscaler.max)
     return quote("autoscaler", "at-maximum", { app, n: autoscaler.max });
-  if (autoscaler?.wanted && !autoscaler.trouble)
-    return quote("autoscaler", "wants-pods", { app, n: autoscaler.wanted });
+  if (autoscaler?.recommended && !autoscaler.trouble)
+    return quote("autoscaler", "wants-pods", { app, n: autoscaler.recommended });
   const counts = countsOf(store, workload);
   return counts && quote("replicaset", "has-enough", { app, wanted: counts.wanted, counted: counts.counted });
 }
@@ -147,14 +150,19 @@ function replicaDecision(store: View["store"]): Speech | undefined {
   const decision = recentDecision(store, store.readAt - DECISION_NEWS_MS);
   const [app, wanted] = [decision?.deployment, Number(decision?.wanted)];
   // During a rollout, it's the Deployment controller that asks each ReplicaSet for its pods.
-  if (!decision || countsOf(store, `default/Deployment/${app}`)?.wanted !== wanted) return undefined;
+  const counts = countsOf(store, `default/Deployment/${app}`);
+  if (!decision || counts?.wanted !== wanted || !counts.pods[0].owner.endsWith(decision.replicaset)) return undefined;
   const counted = Number(decision.counted);
   return quote("replicaset", decision.verb, { app: app!, wanted, counted, n: Math.abs(wanted - counted) });
 }
 
 function unreadyPod(store: Tables): Speech | undefined {
+  const isListed = (key: string) =>
+    Object.values(store.table("service")).some(({ endpoints }) => endpoints?.includes(key));
   const [, pod] =
-    podsOf(store).find(([key]) => store.table("protection")[key]?.probe && store.table("door")[key]) ?? [];
+    podsOf(store).find(
+      ([key]) => store.table("protection")[key]?.probe && store.table("door")[key] && !isListed(key),
+    ) ?? [];
   return pod && quote("endpoints", "leaves-out", { app: pod.app });
 }
 

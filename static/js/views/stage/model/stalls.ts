@@ -2,6 +2,7 @@
 
 import { nameColor, serviceColor } from "../../../cluster/color.ts";
 import type { Protection } from "../../../core/fact-rows.ts";
+import { quorumOf } from "../../../core/quorum.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
 import { number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
@@ -39,12 +40,13 @@ export function stallMaker(view: View): (key: string, pod: PodRow) => Stall {
   return (key, pod) => {
     const door = has(view, "shutters") && explains ? store.table("door")[key] : undefined;
     const isBusy = pod.state === "ok" && has(view, "usage") && pod.cpu > 0 && pod.used_cpu > BURSTING * pod.cpu;
-    const isStopping = pod.deleting !== null;
+    const rate = served.get(key) ?? 0;
     return {
-      shutter: !door || !pod.runs ? undefined : !door.is_open ? "down" : isStopping ? "closing" : undefined,
+      shutter: !door || !pod.runs ? undefined : !door.is_open ? "down" : door.is_closing ? "closing" : undefined,
       isMissed: Boolean(door?.missed_by.length),
-      load: overloaded.includes(key) ? "overloaded" : isBusy ? "busy" : served.get(key) ? "serving" : "idle",
-      rates: door && served.get(key) ? [served.get(key)! / 1000, door.capacity / 1000] : undefined,
+      load: overloaded.includes(key) ? "overloaded" : isBusy ? "busy" : rate ? "serving" : "idle",
+      // The capacity limits each route separately, so several routes together can exceed it.
+      rates: door && rate && rate <= door.capacity ? [rate / 1000, door.capacity / 1000] : undefined,
       protections: has(view, "protections")
         ? entriesOf(store, key)
             .map(([kind, isActing]) => ({ kind, isActing: isActing && explains }))
@@ -66,7 +68,8 @@ export function sharedProtections(view: View, workload: string): Stall["protecti
     isActing: view.explains && all.some(([each, isActing]) => each === kind && isActing),
   }));
   const autoscaler = Object.values(store.table("autoscaler")).find((each) => each.workload === workload);
-  const isScaling = Boolean(autoscaler?.wanted) && autoscaler!.wanted !== store.table("workload")[workload].ready;
+  // It acts from a decision that changes the count until its next decision.
+  const isScaling = Boolean(autoscaler?.wanted) && autoscaler!.wanted !== autoscaler!.pods && quorumOf(store).has;
   return present(...shared, autoscaler && { kind: "autoscaler" as const, isActing: view.explains && isScaling });
 }
 
@@ -94,21 +97,24 @@ export const describeStall = ({ shutter, isMissed, load, rates, protections }: S
 /** Return the pods that have left a worker and the API, while requests are still sent to them. */
 export function departedBlocks(view: View, node: string): (Block & { created: number })[] {
   const { store } = view;
-  if (!has(view, "shutters") || !view.explains) return [];
-  return Object.values(store.table("pile"))
-    .filter((pile) => pile.node === node && pile.rate > 0 && !store.table("pod")[pile.pod])
-    .map(({ pod, service, created }) => {
-      const [row, name] = [store.table("service")[service], service.split("/")[1]];
-      return {
-        key: pod,
-        created,
-        name,
-        label: `${pod.split("/")[1]}, ${t("stopped, but still gets requests")}`,
-        badge: t("stopped"),
-        status: "gone",
-        size: 0,
-        marks: ["departed"],
-        color: row ? serviceColor(row) : nameColor(name),
-      };
-    });
+  // A large lab has no rows for most pods, and a pod that was deleted by force may still be running.
+  if (!has(view, "shutters") || !view.explains || store.table("tile")[node]) return [];
+  const { strays = {} } = store.table("lost")[node] ?? {};
+  const piles = Object.values(store.table("pile")).filter(
+    (pile) => pile.node === node && pile.rate > 0 && !store.table("pod")[pile.pod] && !(pile.pod in strays),
+  );
+  return [...new Map(piles.map((pile) => [pile.pod, pile])).values()].map(({ pod, service, created }) => {
+    const [row, name] = [store.table("service")[service], service.split("/")[1]];
+    return {
+      key: pod,
+      created,
+      name,
+      label: `${pod.split("/")[1]}, ${t("stopped, but still gets requests")}`,
+      badge: t("stopped"),
+      status: "gone",
+      size: 0,
+      marks: ["departed"],
+      color: row ? serviceColor(row) : nameColor(name),
+    };
+  });
 }
