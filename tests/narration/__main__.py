@@ -5,7 +5,7 @@ import re
 import sys
 
 from tests.narration.record import check
-from tests.narration.visits import overlapping_visit, parse_visit, random_visit
+from tests.narration.visits import overlapping_visit, parse_visit, random_visit, weakness_visit
 
 
 def seed_range(text):
@@ -27,8 +27,12 @@ parser.add_argument(
 parser.add_argument(
     "--overlapping", action="store_true", help="give each seed two or three failures at once"
 )
-parser.add_argument("--captions", action="store_true", help="print every caption")
+parser.add_argument(
+    "--weaknesses", action="store_true", help="give each seed some weak or protected apps"
+)
+parser.add_argument("--captions", action="store_true", help="print every caption and spoken line")
 options = parser.parse_args()
 flags = ["--captions"] if options.captions else []
 visit = overlapping_visit if options.overlapping else random_visit
+visit = weakness_visit if options.weaknesses else visit
 sys.exit(check(options.script or map(visit, options.seeds), *flags))

@@ -6,12 +6,14 @@ import { createInterface } from "node:readline";
 import { Director } from "../../static/js/core/director.ts";
 import { apply } from "../../static/js/state/fold.js";
 import { buildScene } from "../../static/js/views/stage/model/build.ts";
+import { textAt } from "../../static/js/views/stage/model/scene.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
 import { setOpened } from "../../static/js/words.js";
 import { LAWS as PICTURE_LAWS } from "./laws.mjs";
+import { SHOP_LAWS } from "./shop-laws.mjs";
 import { OUTAGE_LAWS, STORY_LAWS } from "./story-laws.mjs";
 
-const LAWS = { ...PICTURE_LAWS, ...STORY_LAWS, ...OUTAGE_LAWS };
+const LAWS = { ...PICTURE_LAWS, ...SHOP_LAWS, ...STORY_LAWS, ...OUTAGE_LAWS };
 const TURN_MS = 100;
 /** Controllers and proxies take a moment to follow each other, so a violation counts once it's on screen for a second. */
 const FRAMES_MIN = 10;
@@ -65,7 +67,9 @@ function judge(law, screens) {
   return { applied, violations };
 }
 
-const wordsOf = ({ text, scene: { caption } = {} }) => text ?? `[${caption.level || "calm"}] ${caption.happened} ${caption.next}`.trim();
+const quote = (speech, at) => (speech ? ` (${speech.speaker}: ${textAt(speech.text, at)})` : "");
+const wordsOf = ({ text, readAt, scene: { caption, speech } = {} }) =>
+  text ?? `[${caption.level || "calm"}] ${caption.happened} ${caption.next}`.trim() + quote(speech, readAt);
 const totals = { visits: 0, frames: 0, broken: 0 };
 const applied = Object.fromEntries(Object.keys(LAWS).map((name) => [name, 0]));
 const unproven = new Set(process.argv.includes("--plant") ? Object.keys(LAWS) : []);

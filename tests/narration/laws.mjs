@@ -12,11 +12,11 @@ const NAMES_A_CAUSE = [...NAMES_A_NODE, ...NAMES_AN_APP, "ingress-silent", "no-i
 
 const isFailing = ({ routes }) => total(routes, "failed") >= RATE_MIN;
 const claimsOf = ({ caption }, ...keys) => caption.claims.filter(({ key }) => keys.includes(key));
-const blocksOf = ({ rows }) => rows.flatMap(({ blocks, isOver }) => blocks.map((block) => ({ ...block, isOver })));
+export const blocksOf = ({ rows }) => rows.flatMap(({ blocks, isOver }) => blocks.map((block) => ({ ...block, isOver })));
 const numbersIn = (text) => text.replaceAll(",", "").match(/\d+/g).join("/");
 
 /** Plant a fault in every row of a table. */
-const corrupt = (name, change) => ({ tables, redraw }) => ({
+export const corrupt = (name, change) => ({ tables, redraw }) => ({
   scene: redraw({ [name]: Object.fromEntries(Object.entries(tables[name] ?? {}).map(([key, row]) => [key, { ...row, ...change(row, tables) }])) }),
 });
 
@@ -87,24 +87,6 @@ export const LAWS = {
     plant: corrupt("harm", () => ({ pods: [] })),
   },
 
-  "failed requests travel to what fails them": {
-    *check({ scene, truth }) {
-      if (!isFailing(truth)) return;
-      const flows = scene.traffic.flows.filter(({ outcome }) => outcome === "failed");
-      yield ["rate", Math.abs(total(flows, "rate") - total(truth.routes, "failed")) < 2];
-      for (const { source, row } of scene.isFleet ? [] : flows.filter((flow) => flow.row)) {
-        const service = source.split("/")[1];
-        const routes = truth.routes.filter((route) => route.service === service);
-        const isAppAtFault = routes.some(({ errors }) => errors.some((error) => /^app-|overloaded/.test(error)));
-        const isServed = ({ key }) => routes.every(({ served }) => served.includes(key));
-        const isCabled = truth.cables.some((ends) => ends.includes(row));
-        const there = truth.pods.filter(({ key, node }) => node === row && key.startsWith(source));
-        yield [`${service} on ${row}`, there.some((pod) => isAppAtFault || isCabled || !isServed(pod))];
-      }
-    },
-    plant: corrupt("obstacle", (_, { route }) => ({ at: "pod", pods: Object.values(route)[0].pods.map(([key]) => key) })),
-  },
-
   "an overloaded app stands out on the tiles and in the inspector": {
     *check({ tables, truth }) {
       const store = { table: (name) => tables[name] ?? {} };
@@ -165,7 +147,9 @@ export const LAWS = {
       if (!isFailing(truth)) return;
       const scene = redraw({}, { explains: false });
       yield ["caption or countdown", !scene.caption && !scene.rows.some(({ countdown }) => countdown)];
-      const withoutCauses = redraw({ harm: {}, obstacle: {}, outage: {}, problem: {} }, { explains: false });
+      const protections = [...blocksOf(scene).flatMap(({ stall }) => stall?.protections ?? []), ...scene.workloads.flatMap((each) => each.protections)];
+      yield ["speech or an acting protection", !scene.speech && !protections.some(({ isActing }) => isActing)];
+      const withoutCauses = redraw({ door: {}, harm: {}, obstacle: {}, outage: {}, pile: {}, problem: {} }, { explains: false });
       const wordsOf = (each) => JSON.stringify({ ...each, traffic: each.traffic.services.map(({ details }) => details) });
       yield ["words, labels or shapes", wordsOf(scene) === wordsOf(withoutCauses)];
     },

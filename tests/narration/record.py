@@ -13,7 +13,7 @@ from simulation.projection.frame import FrameFolder
 from simulation.trace.history import Playback
 from simulation.why.sentences import SENTENCES
 from simulation.why.story import describe_story
-from tests.narration import truth
+from tests.narration import shop_truth, truth
 from tests.narration.stories import JournaledLab
 from tools.vendor import find_node
 
@@ -52,12 +52,16 @@ class Recording(JournaledLab):
         self.moves = self.version = None
         self.stopwatch, self.actions = truth.Stopwatch(self.lab.world), []
         truth.watch_nodes(self.lab.world, self.events)
+        self.tally = shop_truth.Tally(self.lab.world)
 
     def record(self):
         self._add_frame(state=self.folder.snapshot())
         futures = {}
         for step, line in enumerate(self.visit.script):
             verb, *words = shlex.split(line)
+            if verb == "wait":
+                self.play(line)
+                continue
             if verb != "watch":
                 self._act(line)
                 continue
@@ -153,11 +157,13 @@ class Recording(JournaledLab):
         if self.moves != world.moves:
             self.moves, facts = world.moves, truth.reality(self.lab)
             facts |= {"calm": self.stopwatch.calm, "recoveries": self.stopwatch.recoveries}
+            facts |= shop_truth.reality(world) | self.tally.read()
             facts["actedAt"] = [each["at"] for each in self.actions]
             if self.version != (
                 version := (world.store.version, facts["writes"], facts["ballots"])
             ):
                 self.version, facts = version, facts | truth.records(world)
+                facts |= shop_truth.records(world)
         changed = {key: value for key, value in facts.items() if self.known.get(key) != value}
         self.known |= changed
         frame |= {"at": world.now, "truth": changed or None}

@@ -3,7 +3,16 @@
 import pytest
 
 from tests.narration.record import check
-from tests.narration.visits import STARTS, overlapping_visit, parse_visit, random_visit
+from tests.narration.visits import (
+    NO_RETRIES,
+    SLOW_PROXIES,
+    STARTS,
+    overlapping_visit,
+    parse_visit,
+    random_visit,
+    weakness_visit,
+    weaknesses,
+)
 
 IMPATIENT = '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists","effect":"NoExecute","tolerationSeconds":20}]}}}}'
 SCRIPTS = [
@@ -44,6 +53,10 @@ SCRIPTS = [
     "default: power-off worker-2; watch 10; power-off worker-1; watch 5; kubectl delete node worker-2; watch 8",
     "default: power-off cp-1; watch 20; power-on cp-1; watch 20; kill-process worker-2 kubelet; watch 2; start-process worker-2 kubelet; watch 5; power-off zone/b; watch 45",
 ]
+WEAKNESS_SCRIPTS = [
+    *(f"{SLOW_PROXIES}: {each}" for each in weaknesses("pay", "worker-3").values()),
+    f"{SLOW_PROXIES}: {NO_RETRIES}; {weaknesses('web', 'worker-1')['abrupt stop']}",
+]
 
 CONTROLLER = "kubectl scale -n envoy-gateway-system deploy/envoy-gateway --replicas="
 GATEWAY_SCRIPTS = [
@@ -56,7 +69,7 @@ GATEWAY_SCRIPTS = [
 
 
 def test_hard_cases_break_no_law_and_each_law_notices_its_planted_fault():
-    assert check(map(parse_visit, SCRIPTS), "--plant") == 0
+    assert check(map(parse_visit, [*WEAKNESS_SCRIPTS, *SCRIPTS]), "--plant") == 0
 
 
 def test_a_gateway_s_failures_break_no_law():
@@ -73,6 +86,11 @@ def test_overlapping_failures_in_each_shop_break_no_law():
 
 
 @pytest.mark.slow
+def test_weak_and_protected_apps_break_no_law():
+    assert check(map(weakness_visit, range(3))) == 0
+
+
+@pytest.mark.slow
 def test_losing_a_zone_of_the_large_cluster_breaks_no_law():
     assert check([parse_visit("large: power-off zone/c; watch 60")]) == 0
 
@@ -80,6 +98,11 @@ def test_losing_a_zone_of_the_large_cluster_breaks_no_law():
 @pytest.mark.soak
 def test_many_random_visits_break_no_law():
     assert check(map(random_visit, range(1, 121))) == 0
+
+
+@pytest.mark.soak
+def test_many_weak_and_protected_apps_break_no_law():
+    assert check(map(weakness_visit, range(3, 40))) == 0
 
 
 @pytest.mark.soak

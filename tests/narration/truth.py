@@ -2,6 +2,8 @@
 
 from itertools import combinations, pairwise
 
+from msgspec.structs import asdict
+
 from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -33,6 +35,8 @@ def reality(lab):
                 "failed": sum(each.rates.failed.values()) / 1000,
                 "errors": list(each.rates.failed),
                 "served": [pod for pod, rate in each.rates.pods if rate],
+                "handled": {pod: rate / 1000 for pod, rate in each.rates.pods},
+                "stops": [asdict(e) | {"rate": e.rate / 1000} for e in each.obstacles or ()],
             }
             for name, each in traffic.routes.items()
         ],
