@@ -97,7 +97,7 @@ steps:
     after: {}
 
   - id: heartbeat
-    figures: [workers, traffic plain, heartbeats worker-3]
+    figures: [workers, traffic plain, heartbeats worker-3, stage speech]
     say: {light: [heartbeats]}
 
   - id: wait

@@ -49,7 +49,7 @@ controls:
 
 steps:
   - id: whack
-    figures: [stage workers alone control-plane deployments replicas suffixes cart]
+    figures: [stage workers alone control-plane deployments replicas suffixes speech cart]
     controls: [delete]
     do:
       speed: auto
@@ -435,7 +435,7 @@ steps:
 
   - id: pace
     optional: true
-    figures: [stage workers alone control-plane deployments template versions customers cart]
+    figures: [stage workers alone control-plane deployments template versions customers shutters cart]
     controls: [surge, unavailable, version]
     do:
       speed: auto

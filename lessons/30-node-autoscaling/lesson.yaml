@@ -31,7 +31,7 @@ controls:
 steps:
   - id: grow
     # The placeholders' Deployment stays out of the picture until they're explained.
-    figures: &only-web [node-pool web, stage deployments autoscalers widths web]
+    figures: &only-web [node-pool web, stage deployments autoscalers speech widths web]
     controls: [traffic]
     do:
       speed: 12
@@ -166,7 +166,7 @@ steps:
     after: {light: [queue]}
 
   - id: priority
-    figures: [stage workers widths]
+    figures: [stage workers widths protections]
     start: blocked
     do:
       control: editor placeholders.yaml
@@ -197,6 +197,7 @@ steps:
           - kubectl patch deployment spare -p '{"spec":{"template":{"spec":{"priorityClassName":"low"}}}}'
 
   - id: prepared
+    figures: [node-pool web, stage widths protections]
     controls: [sale]
     do: *start-sale
     run:
@@ -208,7 +209,7 @@ steps:
     rule: {about: prepared/after}
 
   - id: your-turn
-    figures: [node-pool web cart, stage requests]
+    figures: [node-pool web cart, stage requests protections]
     challenge:
       speed: 12
       hints_done:
