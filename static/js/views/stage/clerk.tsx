@@ -11,7 +11,7 @@ type Mood = keyof typeof FACES;
 /** The eyes are open unless a face draws its own. */
 const FACES = {
   serving: { mouth: "M7.6 18q2.1 1.9 4.2 0" },
-  idle: { mouth: "M8.2 18.6h3" },
+  idle: { mouth: "M8.2 18.3q1.5 .9 3 0" },
   busy: { mouth: "M7.4 18.8q1.1-1.2 2.3 0t2.3 0" },
   overloaded: { mouth: "M7.6 19.6q2.1-3.4 4.2 0z", brows: "M4.4 10.6l3-1.2M15 10.6l-3-1.2" },
   missed: { mouth: "M9 18.8h1.6", brows: "M11.6 9.6l3.2-.6" },
@@ -32,7 +32,7 @@ const HOURGLASS = "M9 8h6l-6 9h6z";
 function moodOf({ status, marks, stall }: Block): Mood {
   if (status === "ghost" || status === "bad") return "dead";
   if (status !== "ok" && !marks.includes("alive")) return "asleep";
-  if (stall?.isMissed) return "missed";
+  if (stall?.isMissed || marks.includes("unused")) return "missed";
   return status === "start" ? "asleep" : (stall?.load ?? "serving");
 }
 

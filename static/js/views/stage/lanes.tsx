@@ -1,6 +1,7 @@
 // Draws the Services' lanes. In the shop, a lane is a path outdoors and a line on the floor indoors.
 
 import type { VNode } from "preact";
+import { failingColors } from "./model/focus.ts";
 import type { Flow } from "./model/scene.ts";
 import styles from "./overlay.module.css";
 import type { Route } from "./roads.ts";
@@ -15,6 +16,12 @@ const bySource = (routes: Route[]): Route[][] =>
 const isBlocked = ({ outcome, pod, at }: Flow, own: Route[]): boolean =>
   outcome !== "idle" && !own.some(({ flow }) => flow.outcome === "served" && flow.pod === pod && flow.at === at);
 
+/** While some requests fail, the other Services are quiet. */
+function isQuiet(own: Route[], all: Route[]): boolean {
+  const failing = failingColors(all.map(({ flow }) => flow));
+  return failing.size > 0 && !failing.has(own[0]?.flow.color);
+}
+
 /** Each Service's paths are drawn together, so that crossings are clean. */
 export function Paths({ routes }: { routes: Route[] }): VNode {
   return (
@@ -22,7 +29,12 @@ export function Paths({ routes }: { routes: Route[] }): VNode {
       {bySource(routes).map((own, i) => {
         const d = own.map(({ lane }) => pathOf(rounded(lane))).join("");
         return (
-          <g key={i} class={styles.paths} style={{ "--app": own[0]?.flow.color ?? "none" }}>
+          <g
+            key={i}
+            class={styles.paths}
+            style={{ "--app": own[0]?.flow.color ?? "none" }}
+            data-quiet={isQuiet(own, routes) || undefined}
+          >
             <path d={d} />
             <path d={d} />
           </g>
@@ -40,9 +52,8 @@ interface Props {
   wall?: number;
 }
 
-/** A lane that serves anyone covers those that don't. While some requests are in trouble, the other Services are quiet. */
+/** A lane that serves anyone covers those that don't. */
 export function Lanes({ routes, focus, wall }: Props): VNode {
-  const isTroubled = ({ flow }: Route) => flow.outcome === "failed" || flow.outcome === "retried";
   return (
     <>
       {bySource(routes).map((own) => {
@@ -68,7 +79,7 @@ export function Lanes({ routes, focus, wall }: Props): VNode {
             key={source}
             style={{ "--app": color }}
             data-faded={(focus && focus !== source) || undefined}
-            data-quiet={(routes.some(isTroubled) && !own.some(isTroubled)) || undefined}
+            data-quiet={isQuiet(own, routes) || undefined}
           >
             {lanes.map(({ route: { flow }, points }, i) => (
               <path

@@ -166,9 +166,8 @@ class Planner {
     if (!worker) return undefined;
     const [wall, floor] = [this.#isNarrow ? worker.right : worker.left, walkway?.bottom ?? worker.bottom];
     if (at === "machine") return [wall - this.#inward * (this.#isNarrow || !walkway ? 0.3 : PILE_OFFSET), floor];
-    // A pod that's gone leaves its pile at the far end of the floor, where it blames no other pod.
-    const far = this.#isNarrow ? (walkway ?? worker).left : (walkway ?? worker).right;
-    if (!target) return [far - (this.#inward * PILE_OFFSET) / 2, floor];
+    // A pod that's gone leaves its pile at the empty end of the floor, where it blames no other pod.
+    if (!target) return [(walkway ?? worker).right - PILE_OFFSET / 2, floor];
     if (!walkway) return [target.right - 0.3, target.bottom + 0.3];
     return [target.x + this.#inward * Math.min(PILE_OFFSET + 0.4, 0.8 * (floor - walkway.top) + 0.2), floor];
   }

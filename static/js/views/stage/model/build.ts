@@ -2,6 +2,7 @@
 
 import { captionOf } from "../caption/caption.ts";
 import { has, type Layer, type View } from "../view.ts";
+import { withFocus } from "./focus.ts";
 import { buildPlane } from "./plane.ts";
 import { blockMaker, buildQueue, findShortage } from "./pods.ts";
 import type { Scene } from "./scene.ts";
@@ -30,7 +31,7 @@ export function buildScene(given: View): Scene {
     : { ...empty, vacancies: [] };
   const foretells = has(view, "recovery") && !view.hidesForecasts;
   const suggests = Boolean(view.controls) && store.mayCommand && !view.isProjected;
-  return {
+  const scene: Scene = {
     ...empty,
     resource,
     heading,
@@ -52,4 +53,5 @@ export function buildScene(given: View): Scene {
           ? (view.caption ?? captionOf(store, { foretells, mayAct: suggests, isLesson: setup.isLesson }))
           : null,
   };
+  return view.explains && !view.isQuestionOpen ? withFocus(scene) : scene;
 }

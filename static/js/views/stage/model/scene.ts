@@ -89,7 +89,7 @@ export interface Block extends Thing {
     | "alive"
     | "new"
     | "updated"
-    | "departed"
+    | "departed" | "aside" | "unused"
     | "busy"
     | "muted"
     | "shielded"
