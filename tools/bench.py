@@ -365,6 +365,12 @@ def drawing() -> list[Row]:
     return list(bench_pages.measure_frame_time(make_row))
 
 
+@bench
+def crowd() -> list[Row]:
+    """Measure how many frames a very slow computer draws of the shop and its crowd."""
+    return list(bench_pages.measure_frame_rates(make_row))
+
+
 def run_benchmark(name: str, measure: Measure) -> Iterator[Row]:
     """Yield the rows of a measurement; one that fails says so in its place, and takes no other along."""
     try:
