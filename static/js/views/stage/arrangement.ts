@@ -28,6 +28,8 @@ export interface Arrangement {
   columns: number;
   /** A narrow stage has no room for roads once its Services take several lines. */
   hasRoads: boolean;
+  /** Whether the workers are joined, as the floors of a building. */
+  isBuilding: boolean;
   /** Whether it has customers, faces and scenery, unless its pods have to shrink to chips. */
   isShop: boolean;
   /** Whether a worker has its name at its side, rather than on top. */
@@ -142,8 +144,9 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
     shape === "narrow" && hasRoads && !wantsWidth && !prefersPlain && fitsTower(scene, size.height / fontPx);
   const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 || isTower : !isGrid;
   const columns = isOneColumn ? 1 : rows.length > 8 && (shape === "narrow" || room > 34) ? 3 : 2;
-  const isShop = isOneColumn && !prefersPlain && !scene.isFleet;
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
+  const hasSideLabels = isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual);
+  const isBuilding = columns === 1 && (hasSideLabels || !isSized);
   return {
     shape,
     isSqueezed,
@@ -151,9 +154,10 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
     columns,
     isSized,
     hasRoads,
-    isShop,
+    isShop: isBuilding && !prefersPlain && !scene.isFleet,
     fontMinPx: isProjected ? PROJECTED_FONT_PX.last : hasManyRows ? FONT_PX.last : Math.min(fontPx, FONT_PX.min),
-    hasSideLabels: isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual),
+    hasSideLabels,
+    isBuilding,
     // On a narrow stage, all parts take their steps together, and the first one only lowers the pods.
     steps: {
       traffic: [...(shape === "narrow" ? [""] : []), "", "snug", "small"],

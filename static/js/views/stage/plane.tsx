@@ -8,7 +8,7 @@ import { short, t } from "../../words.js";
 import { CardView } from "./card.tsx";
 import { Protections } from "./clerk.tsx";
 import { Members } from "./members.tsx";
-import { type Queue, type Scene, sum, type Workload } from "./model/scene.ts";
+import { type Queue, type Scene, sum, textAt, type Workload } from "./model/scene.ts";
 import { highlightProps, isSelected, keepSelection, Lines, say, selectProps, Tags } from "./parts.tsx";
 import styles from "./plane.module.css";
 import { Pods } from "./pods.tsx";
@@ -18,6 +18,9 @@ import { has, type View } from "./view.ts";
 const SLOTS_MAX = 30;
 /** How many pods fit in the scheduler's tray at each size. */
 const QUEUED_MAX = { full: 3, small: 4 };
+
+/** A line may otherwise break after the hyphen in worker-3. */
+const keepNamesWhole = (text: string): string => text.replace(/-(?=\d)/g, "-\u2060");
 
 export function PlaneView({
   view,
@@ -73,7 +76,7 @@ export function PlaneView({
       )}
       {speech && (
         <p class={styles.speech} data-speech={speech.key}>
-          <small data-term={speech.term}>{speech.speaker}</small> {say(view, speech.text)}
+          <small data-term={speech.term}>{speech.speaker}</small> {say(view, (now) => keepNamesWhole(textAt(speech.text, now)))}
         </p>
       )}
       {plane && queue && <QueueView view={view} queue={queue} />}

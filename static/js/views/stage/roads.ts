@@ -112,7 +112,7 @@ class Planner {
     const pitch = walkway
       ? Math.min(PITCH.walkway, Math.max(LANES_EM_MIN, (walkway.bottom - walkway.top) / 3) / this.#sources.length)
       : PITCH.least;
-    const y = walkway ? walkway.bottom - pitch * (rank + 0.4) : worker.y - pitch * rank;
+    const y = walkway ? walkway.bottom - pitch * (rank + 0.4) : (at === "machine" ? worker : (target ?? worker)).y - pitch * rank;
     const trunk = this.#trunk(source, worker);
     const wall = this.#isNarrow ? worker.right : worker.left;
     // Outdoors, the lanes spread over the whole doorway. They come together just inside it.
@@ -162,7 +162,8 @@ class Planner {
     const [sign, post, target] = [ends[`service ${source}`], ends[`post ${source}`], ends[`${at} ${pod}`]];
     if (at === "ingress") return ends.ingress && [ends.ingress.x + PILE_OFFSET / 2, ends.ingress.bottom];
     if (at === "service" && post && !this.#isNarrow) return [sign!.right + DEAD_END + PILE_OFFSET, post.bottom + 0.2];
-    if (at === "service") return sign && [sign.x + PILE_OFFSET / 3, post?.bottom ?? sign.bottom + 0.3];
+    if (at === "service" && sign) return [sign.x + PILE_OFFSET / 3, post?.bottom ?? sign.bottom + 0.3];
+    if (at === "service") return ends.street && [ends.street.right + PILE_OFFSET, ends.street.bottom];
     if (!worker) return undefined;
     const [wall, floor] = [this.#isNarrow ? worker.right : worker.left, walkway?.bottom ?? worker.bottom];
     if (at === "machine") return [wall - this.#inward * (this.#isNarrow || !walkway ? 0.3 : PILE_OFFSET), floor];

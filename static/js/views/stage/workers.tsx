@@ -49,7 +49,7 @@ export function Workers({ view, scene, arrangement, children }: Props): VNode {
       data-end="workers"
       data-anchor="workers"
       data-side={hasSideLabels || undefined}
-      data-joined={(columns === 1 && (hasSideLabels || !isSized)) || undefined}
+      data-joined={arrangement.isBuilding || undefined}
     >
       {children}
       {crowd && <Crowd view={view} crowd={crowd} />}

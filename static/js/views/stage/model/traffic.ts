@@ -53,7 +53,7 @@ export function buildTraffic(view: View): Traffic | undefined {
   const flows = isServers
     ? serverFlows(store, Object.values(rates))
     : sources.flatMap((key) => serviceFlows(view, key, rates[key], key === selected));
-  const piles = hasCustomers ? buildPiles(view, sources) : [];
+  const piles = hasCustomers && !view.isQuestionOpen ? buildPiles(view, sources) : [];
   const isRetrying = view.explains && flows.some(({ outcome }) => outcome === "retried");
   const retrying = isRetrying ? totalOf(counted) : undefined;
   const retriedShare = retrying && retrying.slow >= RATE_MIN ? percent(retrying.slow, retrying.rps) : 0;
