@@ -102,8 +102,8 @@ function CoveredStage(whole: Parameters<Covered["draw"]>[0]): VNode {
           data-lane="machines"
           data-has-pods={waiting.length > 0 || workers.some(({ blocks }) => blocks.length) || undefined}
         >
-          {button("nodes")}
           {button("pods")}
+          {button("nodes")}
           {workers.length + waiting.length > 0 && (
             <div class={styles.room}>
               <div class={styles.things} style={{ "--lines": workers.length }} data-part="workers" data-side>
