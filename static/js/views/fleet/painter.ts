@@ -22,7 +22,7 @@ const EDGES: Record<Standing, string> = {
   failing: "bad",
   starting: "line2",
   cordoned: "waiting",
-  well: "card-line",
+  well: "frame",
 };
 /** The colors of pods that aren't healthy, by letter. */
 const POD_COLORS: Record<string, string | undefined> = { f: "bad", o: "waiting", t: "muted", c: "muted" };
@@ -123,7 +123,7 @@ export class Painter {
       y + inset,
       width - 2 * inset,
       height - 2 * inset,
-      Math.max(0, Math.min(0.7 * this.surface.em, height / 4.5) - inset),
+      Math.max(0, Math.min(0.3 * this.surface.em, height / 4.5) - inset),
     );
     context.fill();
   }
@@ -147,7 +147,7 @@ export class Painter {
     this.#box(rect, ink(EDGES[standing]));
     this.#box(
       rect,
-      ink(isDown(worker) ? "off" : standing === "starting" ? "soft" : "card"),
+      ink(isDown(worker) ? "off" : standing === "starting" ? "soft" : "floor"),
       standing === "well" ? 1 : 2,
     );
     if (isNamed) {

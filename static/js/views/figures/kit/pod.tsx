@@ -5,7 +5,8 @@ import { classes } from "../../../cluster/box.tsx";
 import { appColor } from "../../../cluster/color.ts";
 import { describePod, type PodStatus } from "../../../cluster/status.ts";
 import { t } from "../../../words.js";
-import { Cube, Icon } from "../../stage/icons.tsx";
+import { Clerk } from "../../stage/clerk.tsx";
+import { Icon } from "../../stage/icons.tsx";
 import stage from "../../stage/pods.module.css";
 import { Thing, type ThingProps } from "./parts.tsx";
 import styles from "./pod.module.css";
@@ -49,7 +50,7 @@ export function Tile({
       data-pod={form}
       data-marks={isMarked ? "related" : undefined}
     >
-      {status === "ghost" ? <Icon name="cross" /> : <Cube />}
+      {status === "ghost" ? <Icon name="cross" /> : <Clerk block={{ key: name, name, status, size: 0, marks: [] }} />}
       {form !== "cube" && (
         <>
           {name && <b>{name}</b>} {detail && <small>{detail}</small>} {badge && <u data-badge>{badge}</u>}

@@ -6,7 +6,7 @@ import { serviceColor } from "../../../cluster/color.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { demandOf, healthOf } from "../../../state/demand.js";
 import { t } from "../../../words.js";
-import { Customer, Icon } from "../../stage/icons.tsx";
+import { Customer } from "../../stage/icons.tsx";
 import { sum } from "../../stage/model/scene.ts";
 import stage from "../../stage/traffic.module.css";
 import { Note, Thing, type ThingProps } from "./parts.tsx";
@@ -60,10 +60,9 @@ export function Service({
       end={`service ${service}`}
       isVacant={!exists}
       {...rest}
-      class={classes(stage.service, styles.service, rest.class)}
+      class={classes(stage.sign, styles.service, rest.class)}
       style={{ "--app": colorOf(store, service), ...rest.style }}
     >
-      <Icon name="signpost" />
       <span class={styles.facts}>
         <span>
           {hasKind && exists && <Note term="service">{t("Service")} </Note>}
@@ -90,8 +89,14 @@ export function Customers({ service, children, ...rest }: ThingProps & { service
           ? "waiting"
           : "happy";
   return (
-    <Thing object={["Users", ""]} end="users" {...rest} class={styles.customers}>
-      <span class={stage.people} aria-hidden="true">
+    <Thing
+      object={["Users", ""]}
+      end="users"
+      {...rest}
+      class={styles.customers}
+      style={{ "--app": colorOf(store, service), ...rest.style }}
+    >
+      <span class={styles.people} aria-hidden="true">
         {Array.from({ length: PEOPLE }, (_, i) => (
           <Customer key={i} mood={moodOf((PEOPLE - 1 - i) / PEOPLE)} />
         ))}
