@@ -41,7 +41,7 @@ LOOP_BUTTONS = {"en": ("Why?", "Try to prevent it"), "ko": ("왜?", "막아 보�
 LOOP_SCREEN = (390, 640)
 """Three phone screens side by side are still legible at a README's width."""
 LOOP_STYLE = (
-    "display: flex; gap: 14px; width: max-content; padding: 14px; background: #2b3a4d;"
+    "display: flex; gap: 14px; width: max-content; padding: 14px; background: #2b2540;"
     " color: white; font-size: 26px; font-weight: 700; text-align: center"
 )
 BREAK_APPS = (
