@@ -16,6 +16,7 @@ from clusterlab.loop import limits, survival
 from clusterlab.practice import selection
 from clusterlab.practice.models import AttemptTask
 from clusterlab.runtime.models import JournalEntry
+from simulation.projection.frame import CAUSE_TABLES
 from tests.support.server.assignments import Learner
 from tests.support.server.candidate import Candidate, run_jobs
 
@@ -237,7 +238,7 @@ def test_homework_keeps_its_own_page_and_hides_the_causes_in_practice():
     assert "level" not in homework.client.get(f"{homework.url}/1").context["page"]
     for report in reports:
         assert (report["outcome"], report["detail"], report["demand"]) == ("lost", "", "")
-        assert {"harm", "obstacle", "outage", "problem"}.isdisjoint(tables_at_the_verdict(report))
+        assert set(CAUSE_TABLES).isdisjoint(tables_at_the_verdict(report))
 
 
 def test_an_exam_closes_the_stage(monkeypatch):

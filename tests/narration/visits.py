@@ -1,4 +1,7 @@
-"""Random visits. A visit is a starting point and a script, in which `watch N` lets N seconds pass on screen."""
+"""Random visits. A visit is a starting point and a script, in which `watch N` lets N seconds pass on screen.
+
+`wait N` skips N seconds of lab time.
+"""
 
 import json
 import random
@@ -79,7 +82,7 @@ def overlapping_visit(seed):
 
 def weakness_visit(seed):
     """Return two or three weaknesses or protections, each put to the test, and sometimes a failure among them."""
-    rng, lines = random.Random(f"weakness {seed}"), [NO_RETRIES] if seed % 2 else []
+    rng, lines = random.Random(f"weakness {seed}"), [NO_RETRIES, "watch 2"] if seed % 2 else []
     for _ in range(rng.randint(2, 3)):
         app, worker = rng.choice(("web", "cart", "pay")), f"worker-{rng.randint(1, 4)}"
         lines += rng.choice(list(weaknesses(app, worker).values())).split("; ")

@@ -38,6 +38,15 @@ def test_a_replay_has_the_owners_commands_with_their_output(demo):
     assert len(power["commands"]) == 2 and "vote-reply" in str(power["messages"])
 
 
+def test_a_replay_has_the_piles_doors_and_protections(demo):
+    demo.do("power-off", 10, node="worker-3")
+
+    tables = endings(demo.record())[-1]
+
+    assert "worker-3" in {each["node"] for each in tables["pile"].values()}
+    assert tables["door"] and tables["protection"]
+
+
 def test_repeated_clicks_on_one_apps_plus_are_one_chapter(demo):
     for app, replicas, seconds in (
         ("pay", 2, 0),
