@@ -32,7 +32,7 @@ def reality(world):
             each.spec.scale_target_ref.name: {"max": each.spec.max_replicas}
             | {
                 name: getattr(latest_decision(world, each), name, None)
-                for name in ("current", "desired", "recommended")
+                for name in ("current", "desired", "recommended", "stabilized")
             }
             for each in world.store.list(HorizontalPodAutoscaler)
         },

@@ -40,7 +40,7 @@ export const LINES = {
   created: ["ReplicaSet controller", hasChanged(1)],
   deleted: ["ReplicaSet controller", hasChanged(-1)],
   "wants-pods": ["Autoscaler", ({ autoscalers }, { app, n }) => autoscalers[app].recommended === n],
-  "at-maximum": ["Autoscaler", ({ autoscalers }, { app, n }) => autoscalers[app].max === n && autoscalers[app].desired === n && autoscalers[app].recommended > n],
+  "at-maximum": ["Autoscaler", ({ autoscalers }, { app, n }) => autoscalers[app].max === n && autoscalers[app].desired === n && autoscalers[app].stabilized.replicas > n],
   "lists-ready": ["EndpointSlice controller", (truth, { app }) => podsOf(truth, app).some((pod) => pod.ready && isListed(truth, pod) && !isListening(truth, pod))],
   "leaves-out": ["EndpointSlice controller", (truth, { app }) => podsOfApp(truth, app).some((pod) => isHeldBack(truth, pod) && pod.services.length && !isListed(truth, pod))],
   "has-removed": [

@@ -91,8 +91,9 @@ def test_weak_and_protected_apps_break_no_law():
 
 
 @pytest.mark.slow
-def test_losing_a_zone_of_the_large_cluster_breaks_no_law():
-    assert check([parse_visit("large: power-off zone/c; watch 60")]) == 0
+def test_losing_a_zone_or_an_app_of_the_large_cluster_breaks_no_law():
+    scripts = ("power-off zone/c; watch 60", "kubectl scale deploy/web --replicas=0; watch 4")
+    assert check(parse_visit(f"large: {each}") for each in scripts) == 0
 
 
 @pytest.mark.soak

@@ -117,7 +117,7 @@ export function serviceFlows(view: View, source: string, rates: Rates | undefine
     stopped.push(flow("failed", rates.errors, { at: "unknown" }));
   const isLocated = stopped.every(({ at }) => at !== "unknown");
   const served = servedRates(store, rates, obstacles, isLocated).map(([key, rate]) => flow("served", rate, atPod(key)));
-  if (service?.listed && rates.rps - rates.errors >= RATE_MIN)
+  if (isLarge(store) && rates.rps - rates.errors >= RATE_MIN)
     served.push(flow("served", rates.rps - rates.errors, ANYWHERE));
   return [...served, ...stopped];
 }
