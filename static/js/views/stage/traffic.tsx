@@ -93,7 +93,8 @@ export function IngressView({ view, ingress }: { view: View; ingress: Hop }): VN
       class={styles.ingress}
       data-card={ingress.key}
       data-level={ingress.level || undefined}
-      // On a phone, it would push the power buttons down for the few seconds that one controller fails.
+      title={ingress.name}
+      // On a phone, its label would push the power buttons down for the few seconds that one controller fails.
       data-quiet={ingress.badge?.term !== "no-controller" && !ingress.details.length ? "" : undefined}
     >
       <span data-end={ingress.key}>
