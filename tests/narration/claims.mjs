@@ -129,6 +129,7 @@ export const CLAIMS = {
   "keeps-failing": (truth, { name, status }) => truth.pods.some((pod) => pod.key.includes(`/${name}`) && pod.status === status),
   "no-owner": (truth, { name }) => podCalled(truth, name)?.deleted && !podCalled(truth, name).isOwned,
   "pods-stay": (truth, { name }) => wasEvicted(truth, name),
+  "drain-blocked": ({ pods, refused }, { name }) => pods.some(({ key, node }) => node === name && refused.includes(key)),
   uncordon: ({ cordoned }, { name }) => cordoned.includes(name),
   "rollout-paused": ({ paused }, { name }) => paused.includes(name),
   healthy: hasNoFailedPod,

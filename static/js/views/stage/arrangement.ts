@@ -145,7 +145,8 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
   const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 || isTower : !isGrid;
   const columns = isOneColumn ? 1 : rows.length > 8 && (shape === "narrow" || room > 34) ? 3 : 2;
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
-  const hasSideLabels = isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual);
+  const hasSideLabels =
+    isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual);
   const isBuilding = columns === 1 && (hasSideLabels || !isSized);
   return {
     shape,

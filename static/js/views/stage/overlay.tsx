@@ -57,7 +57,11 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
         />
       </svg>
       <svg {...box} class={styles.lanes}>
-        <Lanes routes={routes} wall={wall} focus={store.selection?.kind === "Service" ? store.selection.key : store.follow} />
+        <Lanes
+          routes={routes}
+          wall={wall}
+          focus={store.selection?.kind === "Service" ? store.selection.key : store.follow}
+        />
       </svg>
       {piles.map(({ pile, at }) => (
         <PileView key={pile.key} view={view} pile={pile} at={at} />

@@ -76,7 +76,8 @@ export function PlaneView({
       )}
       {speech && (
         <p class={styles.speech} data-speech={speech.key}>
-          <small data-term={speech.term}>{speech.speaker}</small> {say(view, (now) => keepNamesWhole(textAt(speech.text, now)))}
+          <small data-term={speech.term}>{speech.speaker}</small>{" "}
+          {say(view, (now) => keepNamesWhole(textAt(speech.text, now)))}
         </p>
       )}
       {plane && queue && <QueueView view={view} queue={queue} />}

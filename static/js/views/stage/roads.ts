@@ -112,7 +112,9 @@ class Planner {
     const pitch = walkway
       ? Math.min(PITCH.walkway, Math.max(LANES_EM_MIN, (walkway.bottom - walkway.top) / 3) / this.#sources.length)
       : PITCH.least;
-    const y = walkway ? walkway.bottom - pitch * (rank + 0.4) : (at === "machine" ? worker : (target ?? worker)).y - pitch * rank;
+    const y = walkway
+      ? walkway.bottom - pitch * (rank + 0.4)
+      : (at === "machine" ? worker : (target ?? worker)).y - pitch * rank;
     const trunk = this.#trunk(source, worker);
     const wall = this.#isNarrow ? worker.right : worker.left;
     // Outdoors, the lanes spread over the whole doorway. They come together just inside it.
@@ -125,7 +127,12 @@ class Planner {
       const inside = this.#isNarrow ? walkway?.right : walkway?.left;
       return whole([...lane, [isEntered ? inside! + this.#inward : wall - this.#inward * doorstep, outdoors]]);
     }
-    const ramp: Point[] = doorway ? [[wall + 0.1, outdoors], [wall + doorway / 2, y]] : [];
+    const ramp: Point[] = doorway
+      ? [
+          [wall + 0.1, outdoors],
+          [wall + doorway / 2, y],
+        ]
+      : [];
     if (walkway) return whole([...lane, ...ramp, [target.x, y], [target.x, target.bottom]]);
     return { lane: [...lane, [wall, y], [target.x, y], [target.x, target.y]], drawn: lane.length + 1 };
   }
@@ -166,11 +173,13 @@ class Planner {
     if (at === "service") return ends.street && [ends.street.right + PILE_OFFSET, ends.street.bottom];
     if (!worker) return undefined;
     const [wall, floor] = [this.#isNarrow ? worker.right : worker.left, walkway?.bottom ?? worker.bottom];
-    if (at === "machine") return [wall - this.#inward * (this.#isNarrow || !walkway ? 0.3 : PILE_OFFSET), floor];
+    if (at === "machine") return [wall - this.#inward * (!walkway ? 0.3 : this.#isNarrow ? 0.75 : PILE_OFFSET), floor];
     // A pod that's gone leaves its pile at the empty end of the floor, where it blames no other pod.
     if (!target) return [(walkway ?? worker).right - PILE_OFFSET / 2, floor];
     if (!walkway) return [target.right - 0.3, target.bottom + 0.3];
-    return [target.x + this.#inward * Math.min(PILE_OFFSET + 0.4, 0.8 * (floor - walkway.top) + 0.2), floor];
+    // On a phone, a pile beside a pod would be just as near to the next one.
+    if (this.#isNarrow) return [target.x - 0.3, floor];
+    return [target.x + Math.min(PILE_OFFSET + 0.4, 0.8 * (floor - walkway.top) + 0.2), floor];
   }
 }
 

@@ -73,7 +73,7 @@ export function CustomersView({
       }
     >
       {isPlain === undefined ? (
-        <span class={styles.people} aria-hidden="true">
+        <span class={styles.emblem} aria-hidden="true">
           <Customer mood={MOODS[level]} />
         </span>
       ) : (

@@ -52,8 +52,17 @@ export function trouble(store: Tables, suggests: boolean): Report | undefined {
   return (
     (pod && failingPod(store, pod, suggests)) ??
     pendingPods(store, queuedPods(store)) ??
-    (problem && problemReport(problem))
+    (problem && problemReport(problem)) ??
+    blockedDrain(store)
   );
+}
+
+function blockedDrain(store: Tables): Report | undefined {
+  const [key] = Object.entries(store.table("protection")).find(([, { budget }]) => budget) ?? [];
+  const pod = key && store.table("pod")[key];
+  return pod
+    ? { level: "warn", happened: [claim("drain-blocked", { name: pod.node })], subject: { kind: "Pod", key } }
+    : undefined;
 }
 
 export const problemReport = ({ reason, service, object, app }: Rows["problem"]): Report => ({

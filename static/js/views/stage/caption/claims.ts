@@ -143,6 +143,7 @@ const SENTENCES = {
       n,
       { amount },
     ),
+  "drain-blocked": (params: Name) => t("The drain of {name} is stuck.", params),
   "no-scheduler": () => t("No scheduler is running to place pods."),
   "select-pending": () => t("Select a waiting pod to see why each worker rejects it."),
   "too-big": () => t("It’s bigger than any worker, so more workers won’t help."),

@@ -29,7 +29,8 @@ const asked = ({ app, wanted }: Counts): string =>
   many("You asked for {n} {app} pod.", "You asked for {n} {app} pods.", wanted, { app });
 
 const LINES = {
-  "refuses-eviction": (params: App) => t("Evicting this {app} pod would break its budget, so I refuse.", params),
+  "refuses-eviction": (params: App) =>
+    t("Evicting this {app} pod would break its disruption budget, so I refuse.", params),
   "no-heartbeat":
     ({ node, since }: { node: string; since: number }): Text =>
     (now) =>

@@ -170,7 +170,8 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
   const isFailing = health.level === "bad" || Boolean(problem && total);
   // Beside the workers, a pile or a detour shows what happens to the requests, so a badge only adds the rate.
   const isShown = has(view, "workers") && has(view, "customers") && obstacles.some(({ at }) => at === "pod");
-  const share = rates && health.level === "bad" && t("{n}% fail", { n: percent(rates.errors - lost, rates.rps - lost) });
+  const share =
+    rates && health.level === "bad" && t("{n}% fail", { n: percent(rates.errors - lost, rates.rps - lost) });
   const badge: Span | undefined = !total
     ? { text: listed, level: "bad", term: "endpoint" }
     : isFailing
