@@ -113,7 +113,7 @@ def test_an_investigation_survives_a_lost_connection_an_undo_and_a_reload(visit)
         ["Clue", "Did harm", "Undone", "Did harm", "Undone", "Repair"]
     )
     expect(page.locator("#transcript pre mark")).to_contain_text("TargetPort")
-    expect(page.locator("#scene")).to_contain_text("failing")
+    expect(page.locator("#scene")).to_contain_text("100% fail")
     assert page.evaluate(COUNT_WORDS) <= WORDS_MAX
     press(page, "Shortest way")
     page.locator("#transcript button").filter(has_text="Restored").click()
