@@ -93,8 +93,7 @@ def test_a_phone_builds_a_path_with_one_tap_for_each_value(visit: Visit) -> None
     tap(page, "/pay", "Prefix", "pay", "8080")
     page.locator("[data-build]").tap()
     expect(page.locator("#place")).to_be_visible()
-    # A tap in the same place could count as a double tap.
-    page.get_by_role("button", name="Edit the file").tap(position={"x": 20, "y": 20})
+    page.get_by_role("button", name="Edit the file").tap()
     page.get_by_role("button", name="number: 8080").tap()
     tap(page, "80")
     page.locator("[data-build]").tap()

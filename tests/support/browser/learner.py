@@ -6,7 +6,6 @@ never for a phase that ends by itself.
 
 import json
 import secrets
-from itertools import cycle
 
 from playwright.sync_api import expect
 
@@ -33,7 +32,6 @@ class Learner:
         """
         self.visitor, self.page, self.lesson = visitor, visitor.page, lesson
         # Both are far from each other, from the middle, and from Hint, which may appear on the left.
-        self._tap_places = cycle((0.7, 0.9))
         self.column = self.page.locator("#column")
         self.continue_button = self.column.locator(".main:not(.off)")
         self.url = visitor.submit(f"/lesson/{lesson}/start", play="1")
@@ -154,8 +152,6 @@ class Learner:
         self.tap_continue()
 
     def tap_continue(self) -> None:
-        """Tap the Continue button, away from the previous tap. The page ignores the second tap of a double tap."""
-        expect(self.continue_button).to_be_visible()
-        width = self.continue_button.evaluate("button => button.offsetWidth")
-        self.continue_button.tap(position={"x": width * next(self._tap_places), "y": 20})
+        """Tap the Continue button."""
+        self.continue_button.tap()
         self.wait_for_server()
