@@ -1,4 +1,4 @@
-// Draws the Services' lanes. In the shop, a lane is a path outdoors and a line on the floor indoors.
+// Draws the Services' lanes. Each Service's are drawn together, so that crossings are clean.
 
 import type { VNode } from "preact";
 import { failingColors } from "./model/focus.ts";
@@ -22,55 +22,23 @@ function isQuiet(own: Route[], all: Route[]): boolean {
   return failing.size > 0 && !failing.has(own[0]?.flow.color);
 }
 
-/** Each Service's paths are drawn together, so that crossings are clean. */
-export function Paths({ routes }: { routes: Route[] }): VNode {
-  return (
-    <>
-      {bySource(routes).map((own, i) => {
-        const d = own.map(({ lane }) => pathOf(rounded(lane))).join("");
-        return (
-          <g
-            key={i}
-            class={styles.paths}
-            style={{ "--app": own[0]?.flow.color ?? "none" }}
-            data-quiet={isQuiet(own, routes) || undefined}
-          >
-            <path d={d} />
-            <path d={d} />
-          </g>
-        );
-      })}
-    </>
-  );
-}
-
 interface Props {
   routes: Route[];
   /** The Service whose lanes stand out. */
   focus: string;
-  /** The x of the building's wall, if `Paths` draws what's outside it. */
-  wall?: number;
 }
 
 /** A lane that serves anyone covers those that don't. */
-export function Lanes({ routes, focus, wall }: Props): VNode {
+export function Lanes({ routes, focus }: Props): VNode {
   return (
     <>
       {bySource(routes).map((own) => {
         if (!own.length) return null;
         const { source, color } = own[0].flow;
         const blocked = own.filter(({ flow }) => isBlocked(flow, own));
-        const cornersOf = (route: Route): Point[] => {
-          const corners = route.lane.slice(0, route.drawn);
-          if (wall === undefined) return corners;
-          const outside = corners.findLastIndex(([x]) => x < wall);
-          if (!blocked.includes(route)) return [[wall, corners[outside]?.[1] ?? 0], ...corners.slice(outside + 1)];
-          // Beside requests that are served, only the branch that leads nowhere is marked.
-          return blocked.length < own.length ? corners.slice(corners.findLastIndex(([x]) => x < wall - 3)) : corners;
-        };
         const lanes = [...blocked, ...own.filter((each) => !blocked.includes(each))].map((route) => ({
           route,
-          points: rounded(cornersOf(route)),
+          points: rounded(route.lane.slice(0, route.drawn)),
         }));
         const ends = (some: typeof lanes, draw: (at: Point) => string) =>
           some.map(({ points }) => draw(points.at(-1)!)).join("");
@@ -81,6 +49,7 @@ export function Lanes({ routes, focus, wall }: Props): VNode {
             data-faded={(focus && focus !== source) || undefined}
             data-quiet={isQuiet(own, routes) || undefined}
           >
+            <path class={styles.verge} d={lanes.map(({ points }) => pathOf(points)).join("")} />
             {lanes.map(({ route: { flow }, points }, i) => (
               <path
                 key={i}

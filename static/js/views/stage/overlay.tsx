@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { t } from "../../words.js";
 import type { Arrangement } from "./arrangement.ts";
-import { Lanes, Paths } from "./lanes.tsx";
+import { Lanes } from "./lanes.tsx";
 import type { Measurements } from "./measure.ts";
 import type { Plane, Scene } from "./model/scene.ts";
 import { heartbeatStreams, requestStreams } from "./motion/streams.ts";
@@ -35,7 +35,6 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
   const box = { viewBox: `0 0 ${width} ${height}`, style: { width: `${width}em`, height: `${height}em` } };
   const walkway = Object.entries(ends).find(([name]) => name.startsWith("walkway "))?.[1];
   const customerEm = Math.min(CUSTOMER_EM.max, walkway ? CUSTOMER_EM.share * (walkway.bottom - walkway.top) : Infinity);
-  const wall = !isPlain && arrangement.shape !== "narrow" ? ends.workers?.left : undefined;
   const streams = [
     ...requestStreams(routes, isPlain),
     ...(has(view, "timers") ? heartbeatStreams(wires, beatsPerSecond()) : []),
@@ -44,7 +43,6 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
     <div class={styles.overlay} aria-hidden="true" data-dots={isPlain || undefined}>
       <svg {...box} class={styles.wires}>
         <path class={styles.streets} d={streets.map((corners) => pathOf(rounded(corners))).join("")} />
-        {wall !== undefined && <Paths routes={routes} />}
         {wires.map(({ kind, points, row }, i) => (
           <path key={i} d={pathOf(points)} data-wire={kind} data-to={row} />
         ))}
@@ -59,7 +57,7 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
       <svg {...box} class={styles.lanes}>
         <Lanes
           routes={routes}
-          wall={wall}
+         
           focus={store.selection?.kind === "Service" ? store.selection.key : store.follow}
         />
       </svg>

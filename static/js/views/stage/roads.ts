@@ -27,7 +27,7 @@ export interface Roads {
 }
 
 /** The distance between neighboring lanes. */
-const PITCH = { trunk: 1.3, walkway: 0.26, least: 0.2 };
+const PITCH = { trunk: 1.3, walkway: 0.28, least: 0.2 };
 /** The lanes take the lowest third of a walkway, or this much of a narrow one. */
 const LANES_EM_MIN = 0.5;
 /** Requests to a dead machine stop this far from its wall, which leaves room for their pile. */

@@ -2,7 +2,7 @@
 
 import { captionOf } from "../caption/caption.ts";
 import { has, type Layer, type View } from "../view.ts";
-import { withFocus } from "./focus.ts";
+import { withUnusedPods } from "./focus.ts";
 import { buildPlane } from "./plane.ts";
 import { blockMaker, buildQueue, findShortage } from "./pods.ts";
 import type { Scene } from "./scene.ts";
@@ -53,5 +53,5 @@ export function buildScene(given: View): Scene {
           ? (view.caption ?? captionOf(store, { foretells, mayAct: suggests, isLesson: setup.isLesson }))
           : null,
   };
-  return view.explains && !view.isQuestionOpen ? withFocus(scene) : scene;
+  return view.explains && !view.isQuestionOpen ? withUnusedPods(scene) : scene;
 }

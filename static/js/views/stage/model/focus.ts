@@ -1,4 +1,4 @@
-// While requests fail, the apps that have nothing to do with it lose some color, so that the eye has one place to land.
+// What stands out while an app's requests fail.
 
 import type { Block, Flow, Row, Scene } from "./scene.ts";
 
@@ -6,17 +6,12 @@ import type { Block, Flow, Row, Scene } from "./scene.ts";
 export const failingColors = (flows: Flow[]): Set<string | undefined> =>
   new Set(flows.filter(({ outcome, at }) => outcome === "failed" && at !== "unknown").map(({ color }) => color));
 
-const isCalm = ({ status, stall }: Block): boolean =>
-  status === "ok" && !stall?.shutter && (!stall || stall.load === "idle" || stall.load === "serving");
-
-export function withFocus(scene: Scene): Scene {
+/** Mark the healthy pods that get none of their app's failing requests. */
+export function withUnusedPods(scene: Scene): Scene {
   const failing = failingColors(scene.traffic?.flows ?? []);
-  if (!failing.size) return scene;
-  const mark = (block: Block): Block => {
-    if (!isCalm(block)) return block;
-    if (!failing.has(block.color)) return { ...block, marks: [...block.marks, "aside"] };
-    // Its app's requests fail, and none of them come to it.
-    return block.stall?.load === "idle" ? { ...block, marks: [...block.marks, "unused"] } : block;
-  };
+  const mark = (block: Block): Block =>
+    failing.has(block.color) && block.status === "ok" && block.stall?.load === "idle"
+      ? { ...block, marks: [...block.marks, "unused"] }
+      : block;
   return { ...scene, rows: scene.rows.map((row): Row => ({ ...row, blocks: row.blocks.map(mark) })) };
 }

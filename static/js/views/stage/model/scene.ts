@@ -90,7 +90,6 @@ export interface Block extends Thing {
     | "new"
     | "updated"
     | "departed"
-    | "aside"
     | "unused"
     | "busy"
     | "muted"

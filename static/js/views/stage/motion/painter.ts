@@ -21,8 +21,6 @@ export interface Stream {
   ending?: "served" | "failed";
   /** Requests come in through one entrance, so they take turns. */
   isRequest?: boolean;
-  /** Drawn faintly, because another stream is the news. */
-  isQuiet?: boolean;
   /** A share of the usual speed. */
   pace?: number;
 }
@@ -62,7 +60,6 @@ const RADIUS = 0.24;
 const STRIDE_EM = 0.7;
 /** An ending lasts as long as this walk. */
 const ENDING_EM = { served: 3, failed: 5.5 };
-const QUIET_ALPHA = 0.6;
 const FADE_EM = 0.8;
 const STEP_SECONDS_MAX = 0.1;
 const WARM_UP_SECONDS = 20;
@@ -176,7 +173,7 @@ export class Painter {
     const context = this.#context;
     const mood = ended >= 0 ? "failed" : leg.mood;
     context.setTransform(scale, 0, 0, scale, 0, 0);
-    context.globalAlpha = stream.isQuiet ? QUIET_ALPHA : 1 - Math.max(0, ended);
+    context.globalAlpha = 1 - Math.max(0, ended);
     context.fillStyle = mood === "calm" ? leg.color : palette[mood];
     context.beginPath();
     context.arc(...at, RADIUS * (1 + Math.max(0, ended)), 0, 2 * Math.PI);
@@ -194,7 +191,7 @@ export class Painter {
     const sprite = this.#sprite(picture, { shirt: leg.color, mood, person: id % PEOPLE, stride });
     const [x, y] = [at[0] + (position.isLeftward ? -leaving : leaving), at[1] + 0.1 - 0.05 * stride];
     const context = this.#context;
-    context.globalAlpha = Math.min(stream.isQuiet ? QUIET_ALPHA : 1, traveled / FADE_EM, 4 * (1 - ended));
+    context.globalAlpha = Math.min(1, traveled / FADE_EM, 4 * (1 - ended));
     context.setTransform(isLeftward ? -1 : 1, 0, 0, 1, Math.round(x * scale), Math.round(y * scale));
     context.drawImage(
       sprite,

@@ -1,6 +1,5 @@
 // Turns the lab's rates into streams of customers or dots. Colors are CSS values here.
 
-import { failingColors } from "../model/focus.ts";
 import { sum } from "../model/scene.ts";
 import { keyOfFlow, type Route } from "../roads.ts";
 import { type Point, rounded, type Wire } from "../wires.ts";
@@ -42,7 +41,6 @@ export function requestStreams(routes: Route[], isPlain: boolean): Stream[] {
   // A retried request is also counted at the pod that serves it.
   const total = sum(active.map(({ flow }) => (flow.outcome === "retried" ? 0 : flow.rate)));
   const failing = sum(active.map(({ flow }) => (flow.outcome === "failed" ? flow.rate : 0)));
-  const colors = failingColors(active.map(({ flow }) => flow));
   const weightOf = ({ flow: { outcome, rate } }: Route) =>
     outcome === "failed" ? rate * Math.max(1, (TROUBLE_SHARE_MIN * total) / failing) : rate;
   const perWeight = figuresPerSecond(total, isPlain) / sum(active.map(weightOf));
@@ -50,8 +48,7 @@ export function requestStreams(routes: Route[], isPlain: boolean): Stream[] {
     const { flow, street } = route;
     const { outcome, color } = flow;
     const leg = (points: Point[], mood: Leg["mood"]): Leg => ({ points: rounded(points), color, mood });
-    const isQuiet = colors.size > 0 && !colors.has(color) && outcome === "served";
-    const stream = { key: keyOfFlow(flow), perSecond: perWeight * weightOf(route), isRequest: true, isQuiet };
+    const stream = { key: keyOfFlow(flow), perSecond: perWeight * weightOf(route), isRequest: true };
     const way = leg([...street, ...walked(route, isPlain)], "calm");
     // Nothing says where these failed, so they're only seen leaving.
     if (flow.at === "unknown" && outcome === "failed") return { ...stream, legs: [leg(street.toReversed(), "failed")] };
