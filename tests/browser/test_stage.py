@@ -116,7 +116,7 @@ def check_the_picture_is_one_tab_stop(learner: Visitor) -> None:
     expect(stop).to_have_accessible_name("Power off worker-1")
 
     stop.focus()
-    page.keyboard.press("ArrowRight")
+    page.keyboard.press("ArrowLeft")
 
     expect(stop).to_be_focused()
     expect(page.locator("[data-node=worker-1] [data-kind]:focus")).to_have_count(1)
@@ -136,6 +136,8 @@ def check_requests_reach_a_pod_stop_at_its_dead_node_and_find_its_replacement(
     learner.advance(5)
     learner.wait_for_value(lambda: read_all(wires, outcome), [["worker-3", "failed"]])
     expect(page.locator("[data-caption]")).to_contain_text("worker-3")
+    expect(page.locator("[data-pile]")).to_have_attribute("data-pile", "machine worker-3")
+    expect(page.locator("[data-speech]")).to_contain_text("I still list it as Ready")
     expect(page.locator("[data-node=worker-3] [data-countdown]")).to_contain_text(COUNTDOWN)
 
     learner.advance(420)
@@ -143,6 +145,23 @@ def check_requests_reach_a_pod_stop_at_its_dead_node_and_find_its_replacement(
     learner.wait_for_value(
         lambda: read_all(wires, outcome), [[host.get_attribute("data-node"), "served"]]
     )
+
+
+def check_the_plain_picture_is_remembered_and_keeps_the_routes(learner: Visitor) -> None:
+    page = learner.page
+    routes = page.locator("path[data-to-pod]")
+    pods = sorted(read_all(routes, "each.dataset.toPod"))
+    expect(page.locator("#scene[data-shop] [data-dots]")).to_have_count(0)
+
+    for name in ("Menu", "Accessibility", "Plain picture"):
+        page.get_by_role("button", name=name, exact=True).click()
+    expect(page.locator("#scene:not([data-shop]) [data-dots]")).to_have_count(1)
+    page.reload()
+    learner.wait_for_lab()
+
+    expect(page.locator("#scene:not([data-shop]) [data-dots]")).to_have_count(1)
+    learner.wait_for_value(lambda: sorted(read_all(routes, "each.dataset.toPod")), pods)
+    assert len(pods) == 11
 
 
 def check_a_small_laptop_fits_a_new_node_and_many_more_pods(learner: Visitor) -> None:
@@ -186,6 +205,7 @@ def test_a_cluster_is_explored_loses_a_node_and_then_grows(visit: Visit) -> None
     check_requests_reach_a_pod_stop_at_its_dead_node_and_find_its_replacement(learner)
     learner.page.get_by_role("button", name="Power on worker-3").click()
     learner.advance(120)
+    check_the_plain_picture_is_remembered_and_keeps_the_routes(learner)
     check_a_small_laptop_fits_a_new_node_and_many_more_pods(learner)
 
 

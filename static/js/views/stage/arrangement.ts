@@ -55,8 +55,8 @@ const NARROW_EM = 35;
 /** A worker needs this width to have its name on its left. */
 const SIDE_LABELS_EM = { usual: 28, sized: 34 };
 const CAPTION_EM = 3.6;
-/** A worker's height with full-size pods, and the least that it can have. */
-const WORKER_EM = { full: 7.6, withSideLabel: 3.4, withTopLabel: 5 };
+/** A worker's height with extra large and full-size pods, and the least that it can have. */
+const WORKER_EM = { roomy: 9.6, full: 7.6, withSideLabel: 3.4, withTopLabel: 5 };
 /** The heights of the parts of a narrow stage whose workers are in one column. */
 const TOWER_EM = { floor: 4, street: 4, members: 3.3, list: 4.9 };
 const SIGNS_IN_LINE_MAX = 3;
@@ -148,6 +148,7 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
   const hasSideLabels =
     isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual);
   const isBuilding = columns === 1 && (hasSideLabels || !isSized);
+  const isRoomy = shape === "wide" && captionHeight(scene) + rows.length * WORKER_EM.roomy <= size.height / fontPx;
   return {
     shape,
     isSqueezed,
@@ -162,7 +163,7 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
     // On a narrow stage, all parts take their steps together, and the first one only lowers the pods.
     steps: {
       traffic: [...(shape === "narrow" ? [""] : []), "", "snug", "small"],
-      workers: workerSteps(scene, shape, { isGrid, isSized, isProjected, isTower }),
+      workers: workerSteps(scene, shape, { isGrid, isSized, isProjected, isTower, isRoomy }),
       plane: planeSteps(scene, shape),
     },
   };
@@ -171,13 +172,18 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
 function workerSteps(
   { rows }: Scene,
   shape: Shape,
-  { isGrid, isSized, isProjected, isTower }: Record<string, boolean>,
+  { isGrid, isSized, isProjected, isTower, isRoomy }: Record<string, boolean>,
 ): string[] {
   const most = Math.max(0, ...rows.map(({ blocks }) => blocks.length));
   const hasDetails = rows.some(({ blocks }) => blocks.some(({ detail }) => detail));
   const mayStack = !isSized && (isGrid || most > PODS.apart || (shape === "narrow" && !hasDetails));
   const narrowSizes = isTower ? ["small", "low", "tiny", "stacks", "chips"] : ["small chips", "low"];
-  const sizes = shape === "narrow" ? narrowSizes : isGrid ? ["small", "chips"] : ["", "small", "low", "chips"];
+  const sizes =
+    shape === "narrow"
+      ? narrowSizes
+      : isGrid
+        ? ["small", "chips"]
+        : [...(isRoomy ? ["roomy", "usual"] : [""]), "small", "low", "chips"];
   // Details gives up its name suffixes and its bars before a worker is cut off.
   const hasUsage = rows.some(({ figures }) => figures.some(({ look }) => look === "detail"));
   return [

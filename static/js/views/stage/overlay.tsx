@@ -15,7 +15,7 @@ import { has, type View } from "./view.ts";
 import { crossAt, type Ends, pathOf, rounded, routeWires } from "./wires.ts";
 
 /** A customer is about as tall as a floor's walkway, and never covers a pod's name. */
-const CUSTOMER_EM = { max: 2, share: 0.76 };
+const CUSTOMER_EM = { max: 2.3, share: 0.76 };
 
 interface Props {
   view: View;
@@ -57,7 +57,7 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
       <svg {...box} class={styles.lanes}>
         <Lanes
           routes={routes}
-         
+
           focus={store.selection?.kind === "Service" ? store.selection.key : store.follow}
         />
       </svg>
