@@ -74,7 +74,7 @@ def check_an_outage_is_predicted_played_and_undone(presenter: Visitor, viewer: V
 
 def check_pods_are_deleted_and_scaled(presenter: Visitor) -> None:
     page, press = presenter.page, presenter.page.keyboard.press
-    move_focus(presenter, "ArrowRight", page.locator("[data-kind=Pod]"))
+    move_focus(presenter, "ArrowLeft", page.locator("[data-kind=Pod]"))
     pod = page.locator(f'[data-key="{page.locator(":focus").get_attribute("data-key")}"]')
     press("Enter")
     expect(page.get_by_role("button", name="Delete pod")).to_be_in_viewport(ratio=1)

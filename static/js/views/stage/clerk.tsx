@@ -40,7 +40,7 @@ function Face({ mood }: { mood: Mood }): VNode {
   const { mouth, eyes, brows }: { mouth: string; eyes?: string; brows?: string } = FACES[mood];
   const glance = mood === "missed" ? 0.9 : 0;
   return (
-    <g class={styles.face}>
+    <g class={styles.face} data-face>
       {!eyes && <path class={styles.whites} d="M6.5 13v1.2M12.9 13v1.2" />}
       {!eyes && <path class={styles.pupils} d={`M${6.5 + glance} 13.7v.3M${12.9 + glance} 13.7v.3`} />}
       <path d={[mouth, eyes, brows].join("")} />

@@ -53,7 +53,7 @@ const LINES = {
   "leaves-out": (params: App) => t("I leave each {app} pod off the list until it’s Ready.", params),
   "has-removed": (params: App) => t("I’ve already taken that {app} pod off the list.", params),
   "lists-port": (params: App & { port: number }) =>
-    t("The {app} Service says port {port}, so I list that port.", params),
+    t("I list port {port} for {app}, because its Service tells me to.", params),
   "finds-none": (params: App & { selector: string }) =>
     t("No pod is labeled {selector}, so my list for {app} is empty.", params),
 };
