@@ -66,13 +66,7 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
       ))}
       <svg {...box} class={styles.wires} data-trails />
       {streams.length > 0 && (
-        <Travelers
-          streams={streams}
-          height={height}
-          customerEm={isPlain ? 0 : customerEm}
-          fontPx={fontPx}
-          isRunning={isRunning}
-        />
+        <Travelers streams={streams} customerEm={isPlain ? 0 : customerEm} fontPx={fontPx} isRunning={isRunning} />
       )}
       {scene.plane && store.beat && (
         <div key={store.beat.id} style={{ "--ms": `${store.beat.ms}ms` }}>

@@ -42,6 +42,7 @@ const last = (points: Point[]): Point => points.at(-1)!;
 class Planner {
   readonly #ends: Ends;
   readonly #sources: string[];
+  readonly #gaps = new Map<number, number>();
   readonly #isNarrow: boolean;
   readonly #isColumn: boolean;
   /** The direction in which customers walk into a floor. On a phone, the street leads to the right of the workers. */
@@ -83,17 +84,23 @@ class Planner {
     return [entrance[0], [turn, y], [turn, foot[1]], foot];
   }
 
-  /** Return the x of a Service's trunk in the gap beside a worker. */
-  #trunk(source: string, worker: Rect): number {
-    const { length } = this.#sources;
-    const index = this.#sources.indexOf(source);
-    const wall = this.#isNarrow ? worker.right : worker.left;
+  /** Return the width of the gap outside a wall. */
+  #gap(wall: number): number {
+    if (this.#gaps.has(wall)) return this.#gaps.get(wall)!;
     const walls = Object.entries(this.#ends)
       .filter(([name]) => /^(worker|service) /.test(name) && !(this.#isNarrow && name.startsWith("service")))
       .map(([, each]) => this.#inward * (wall - (this.#isNarrow ? each!.left : each!.right)))
       .filter((gap) => gap > 0);
     const edge = this.#isNarrow ? this.#ends.stage!.right - wall : wall - (this.#ends.street?.right ?? 0);
-    const gap = Math.min(edge, ...walls);
+    return this.#gaps.set(wall, Math.min(edge, ...walls)).get(wall)!;
+  }
+
+  /** Return the x of a Service's trunk in the gap beside a worker. */
+  #trunk(source: string, worker: Rect): number {
+    const { length } = this.#sources;
+    const index = this.#sources.indexOf(source);
+    const wall = this.#isNarrow ? worker.right : worker.left;
+    const gap = this.#gap(wall);
     const doorstep = gap > DOORSTEP + length * PITCH.trunk ? DOORSTEP : 0;
     const pitch = Math.max(PITCH.least / 2, Math.min(PITCH.trunk, (gap - doorstep) / (length + 0.6)));
     return wall - this.#inward * (doorstep + pitch * (length - index - 0.2));

@@ -31,6 +31,8 @@ export function buildScene(given: View): Scene {
     : { ...empty, vacancies: [] };
   const foretells = has(view, "recovery") && !view.hidesForecasts;
   const suggests = Boolean(view.controls) && store.mayCommand && !view.isProjected;
+  // A narrator's caption may already say what a controller would.
+  const speaks = has(view, "speech") && view.explains && !view.isQuestionOpen && !(view.caption && view.hasSpotlight);
   const scene: Scene = {
     ...empty,
     resource,
@@ -44,7 +46,7 @@ export function buildScene(given: View): Scene {
     }),
     plane: control?.plane,
     cards: [...vacancies, ...(control?.cards ?? []), ...(setup.cards?.(view) ?? [])],
-    speech: control && has(view, "speech") && view.explains && !view.isQuestionOpen ? speechOf(view) : undefined,
+    speech: control && speaks ? speechOf(view) : undefined,
     cables: has(view, "members") && !has(view, "buildings") ? cableTags(view, isBetweenMembers) : [],
     caption:
       !has(view, "caption") || view.hasCaption === false

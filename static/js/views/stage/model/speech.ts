@@ -51,7 +51,7 @@ const LINES = {
     t("I’d add more {app} pods, but my maximum is {n}.", { app, n: number(n) }),
   "lists-ready": (params: App) => t("That {app} pod is Ready, so I list it as an endpoint.", params),
   "leaves-out": (params: App) => t("I leave each {app} pod off the list until it’s Ready.", params),
-  "has-removed": (params: App) => t("I’ve already taken that {app} pod off the list.", params),
+  "has-removed": (params: App) => t("I no longer list that {app} pod as ready.", params),
   "lists-port": (params: App & { port: number }) =>
     t("I list port {port} for {app}, because its Service tells me to.", params),
   "finds-none": (params: App & { selector: string }) =>

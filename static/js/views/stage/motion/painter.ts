@@ -91,7 +91,7 @@ export class Painter {
   #due = 0;
   #travelers: Traveler[] = [];
   #count = 0;
-  #sprites = new Map<string, OffscreenCanvas>();
+  #sprites = new Map<string, ImageBitmap>();
   #frame = 0;
   #paintedAt = 0;
 
@@ -200,17 +200,17 @@ export class Painter {
     );
   }
 
-  #sprite({ scale, customerEm, palette }: Picture, pose: Pose): OffscreenCanvas {
+  #sprite({ scale, customerEm, palette }: Picture, pose: Pose): ImageBitmap {
     const key = Object.values(pose).join();
     let sprite = this.#sprites.get(key);
     if (!sprite) {
       const px = customerEm * scale;
       const { left, right, top, bottom } = BOUNDS;
-      sprite = new OffscreenCanvas(Math.ceil((left + right) * px), Math.ceil((top + bottom) * px));
-      const context = sprite.getContext("2d")!;
+      const canvas = new OffscreenCanvas(Math.ceil((left + right) * px), Math.ceil((top + bottom) * px));
+      const context = canvas.getContext("2d")!;
       context.setTransform(px, 0, 0, px, left * px, top * px);
       drawCustomer(context, pose, palette);
-      this.#sprites.set(key, sprite);
+      this.#sprites.set(key, (sprite = canvas.transferToImageBitmap()));
     }
     return sprite;
   }

@@ -8,10 +8,17 @@ import { ink, onInk } from "../../../ink.js";
 import styles from "../overlay.module.css";
 import type { Picture, Stream } from "./painter.ts";
 
-/** A canvas doesn't know `var(--token)`. */
-const resolved = (each: Stream): Stream => ({
+/** The room around a way that a customer and the marks above one need, in em. */
+const MARGIN = { side: 1, above: 3.3, below: 0.5 };
+
+/** A canvas doesn't know `var(--token)`, and its top isn't the stage's. */
+const onCanvas = (each: Stream, top: number): Stream => ({
   ...each,
-  legs: each.legs.map((leg) => ({ ...leg, color: ink(leg.color.slice("var(--".length, -1)) })),
+  legs: each.legs.map((leg) => ({
+    ...leg,
+    points: leg.points.map(([x, y]) => [x, y - top]),
+    color: ink(leg.color.slice("var(--".length, -1)),
+  })),
 });
 
 interface Connection {
@@ -39,15 +46,13 @@ async function connect(canvas: HTMLCanvasElement, mayMove: boolean): Promise<Con
 
 interface Props {
   streams: Stream[];
-  /** In em. */
-  height: number;
   /** A customer's height in em, or 0 for dots. */
   customerEm: number;
   fontPx: number;
   isRunning: boolean;
 }
 
-export function Travelers({ streams, height, customerEm, fontPx, isRunning }: Props): VNode {
+export function Travelers({ streams, customerEm, fontPx, isRunning }: Props): VNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const sent = useRef("");
   const [connection, setConnection] = useState<Connection>();
@@ -71,9 +76,12 @@ export function Travelers({ streams, height, customerEm, fontPx, isRunning }: Pr
     };
   }, [hasMoved.current]);
 
-  // The browser copies the whole canvas in each frame, so it's no wider than the travelers' ways.
-  const xs = streams.flatMap(({ legs }) => legs.flatMap(({ points }) => points.map(([x]) => x)));
-  const width = Math.ceil(xs.reduce((most, x) => Math.max(most, x), 1) + 1);
+  // The browser copies the whole canvas in each frame, so it's no larger than the travelers' ways.
+  const points = streams.flatMap(({ legs }) => legs.flatMap((leg) => leg.points));
+  const width = Math.ceil(points.reduce((most, [x]) => Math.max(most, x), 0) + MARGIN.side);
+  const bottom = Math.ceil(points.reduce((most, [, y]) => Math.max(most, y), 0) + MARGIN.below);
+  const top = Math.max(0, Math.floor(points.reduce((least, [, y]) => Math.min(least, y), bottom) - MARGIN.above));
+  const height = bottom - top;
   useLayoutEffect(() => {
     if (connection?.canvas !== canvas.current) return;
     const picture = {
@@ -82,7 +90,7 @@ export function Travelers({ streams, height, customerEm, fontPx, isRunning }: Pr
       customerEm,
       scale: fontPx * devicePixelRatio,
       isRunning: isMoving,
-      streams: streams.map(resolved),
+      streams: streams.map((each) => onCanvas(each, top)),
       palette: {
         outline: ink("outline"),
         halo: ink("halo"),
@@ -102,7 +110,7 @@ export function Travelers({ streams, height, customerEm, fontPx, isRunning }: Pr
       key={String(hasMoved.current)}
       ref={canvas}
       class={styles.travelers}
-      style={{ width: `${width}em`, height: `${height}em` }}
+      style={{ top: `${top}em`, width: `${width}em`, height: `${height}em` }}
       data-travelers
     />
   );
