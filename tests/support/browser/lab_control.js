@@ -23,7 +23,7 @@ globalThis.labControl = (() => {
 
   // A test can tap faster than a person. The browser would count two taps as a double tap, whose second half the page ignores.
   const countOnce = (event) => event.isTrusted && event.pointerType === "touch" && Object.defineProperty(event, "detail", { value: 1 });
-  addEventListener("click", countOnce, true);
+  globalThis.addEventListener("click", countOnce, true);
 
   globalThis.WebSocket = class extends WebSocket {
     constructor(url) {
