@@ -38,7 +38,7 @@ LOOP_TITLES = {
     "ko": ("1. 고장 내기", "2. 원인 보기", "3. 고치고 다시 도전"),
 }
 LOOP_BUTTONS = {"en": ("Why?", "Try to prevent it"), "ko": ("왜?", "막아 보기")}
-LOOP_SCREEN = (390, 640)
+LOOP_SCREEN = (390, 664)
 """Three phone screens side by side are still legible at a README's width."""
 LOOP_STYLE = (
     "display: flex; gap: 14px; width: max-content; padding: 14px; background: #2b2540;"

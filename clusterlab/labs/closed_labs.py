@@ -1,4 +1,4 @@
-"""Labs that an exam has closed. Neither sockets nor kubeconfigs open one, whoever holds the link."""
+"""Labs that an exam has closed. Neither sockets nor kubeconfigs open one, even with its link."""
 
 from collections.abc import Collection
 

@@ -19,7 +19,7 @@ def list_entries(line: Line) -> list[JournalEntry]:
 
 
 def place_line(investigation: Investigation, line: Line, commands: set[str]) -> None:
-    """Give a new line those of some commands that a journal has. An undo may have come while the line was running."""
+    """Give a new line its journaled commands and its position. The learner may have undone them while the line ran."""
     found = JournalEntry.objects.filter(lab__in=investigation.labs.all(), command_id__in=commands)
     last = found.order_by("lab__created_at", "seq").defer("command").last() if commands else None
     if last is None:
