@@ -9,7 +9,7 @@ class CoursesConfig(AppConfig):
     name = "clusterlab.courses"
 
     def ready(self) -> None:
-        """Connect the signal receivers, and load the models that have their own module."""
+        """Connect the signal receivers."""
         from clusterlab.courses import live_classes  # noqa: F401
         from clusterlab.courses.assignments import (
             attempt_hooks,  # noqa: F401
@@ -21,4 +21,4 @@ class CoursesConfig(AppConfig):
             lesson_credit,  # noqa: F401
             submissions,  # noqa: F401
         )
-        from clusterlab.courses.roster import import_records, revocation  # noqa: F401
+        from clusterlab.courses.roster import revocation  # noqa: F401

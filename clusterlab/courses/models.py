@@ -14,6 +14,7 @@ from django.db import models
 from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, new_id
 from clusterlab.courses import dates, limits
+from clusterlab.courses.roster.import_records import ImportedRow, RosterImport  # noqa: F401
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime.models import Link, new_secret
 
