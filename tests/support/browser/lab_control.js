@@ -23,7 +23,8 @@ globalThis.labControl = (() => {
 
   // A test can tap faster than a person. The browser would count two taps as a double tap, whose second half the page ignores.
   const countOnce = (event) => event.isTrusted && event.pointerType === "touch" && Object.defineProperty(event, "detail", { value: 1 });
-  globalThis.addEventListener("click", countOnce, true);
+  // A sandboxed frame would report the listener as a blocked script.
+  if (globalThis.top === globalThis) globalThis.addEventListener("click", countOnce, true);
 
   globalThis.WebSocket = class extends WebSocket {
     constructor(url) {
