@@ -14,7 +14,6 @@ from django.db import models
 from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, new_id
 from clusterlab.courses import dates, limits
-from clusterlab.courses.roster.import_records import ImportedRow, RosterImport  # noqa: F401
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime.models import Link, new_secret
 
@@ -448,3 +447,22 @@ class LabCopy(models.Model):
 
     course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="lab_copies")
     link = models.ForeignKey(Link, on_delete=models.CASCADE, related_name="+")
+
+
+class RosterImport(models.Model):
+    """A confirmed import. It stays after it's undone or expires, so that a course has only one first import."""
+
+    course = models.ForeignKey(Course, on_delete=models.CASCADE, related_name="imports")
+    at = models.DateTimeField(default=dates.now)
+
+
+class ImportedRow(models.Model):
+    """What an import did to one student. It's deleted with the student, or once it can't be undone."""
+
+    roster_import = models.ForeignKey(RosterImport, on_delete=models.CASCADE, related_name="rows")
+    student = models.ForeignKey(Student, on_delete=models.CASCADE, related_name="imported_rows")
+    before: Any = models.JSONField(null=True)
+    """The old values of the fields that it changed, or None if it added the student."""
+    after: Any = models.JSONField(default=dict)
+    """The new values of those fields."""
+    was_self_enrolled = models.BooleanField(default=False)

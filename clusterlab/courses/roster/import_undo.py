@@ -8,8 +8,7 @@ from django.db import transaction
 from django.db.models import Count, Q, QuerySet
 
 from clusterlab.courses import change_log, dates, limits
-from clusterlab.courses.models import Course, Staff, Student
-from clusterlab.courses.roster.import_records import ImportedRow, RosterImport
+from clusterlab.courses.models import Course, ImportedRow, RosterImport, Staff, Student
 from clusterlab.courses.roster.importer import lock_roster
 from clusterlab.courses.roster.student_ids import id_key
 

@@ -11,10 +11,9 @@ from django.db.models import Count, Max
 from django.utils.translation import gettext
 
 from clusterlab.courses import change_log, limits
-from clusterlab.courses.models import Course, Staff, Student
+from clusterlab.courses.models import Course, ImportedRow, RosterImport, Staff, Student
 from clusterlab.courses.roster import names, revocation, student_ids
 from clusterlab.courses.roster.entries import Entry
-from clusterlab.courses.roster.import_records import ImportedRow, RosterImport
 
 PROBLEM, UPDATED, NEW, UNCHANGED = OUTCOMES = ("problem", "updated", "new", "unchanged")
 FIELDS = ("name", "school_id", "email", "lms_columns")

@@ -7,8 +7,7 @@ from django.test import Client
 
 from clusterlab.courses import dates, limits
 from clusterlab.courses.lifecycle import merge, removal, retention
-from clusterlab.courses.models import Student
-from clusterlab.courses.roster.import_records import ImportedRow
+from clusterlab.courses.models import ImportedRow, Student
 from tests.support.server.courses import assign, enroll
 from tests.support.server.rosters import Importer
 
