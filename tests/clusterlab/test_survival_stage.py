@@ -135,6 +135,8 @@ def test_an_opening_survives_the_deletion_of_the_attempt_that_asked_first():
 
 def test_a_try_needs_neither_the_lessons_workers_nor_the_chaos_tests():
     learner = Candidate(task=FIRST).open()
+    # Opening the level woke the grading workers for the other queues, which had no workers yet.
+    run_jobs(GRADING)
     worker.pulse({INTERACTIVE, HEAVY})
 
     post(learner, do="try")
