@@ -2,7 +2,7 @@
 
 from simulation.kernel.records import Record
 
-ENGINE = 15
+ENGINE = 16
 """The behavior version. Increment it, at most once per release, when the same journal would produce a different
 history.
 """
