@@ -17,6 +17,7 @@ PACKED = (
     "week",
     "classes",
     "docs",
+    "CHANGELOG.md",
     "CONTRIBUTING.md",
     "SECURITY.md",
 )

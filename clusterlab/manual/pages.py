@@ -14,7 +14,11 @@ from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
 INDEX = "README.md"
-TOP_LEVEL_PAGES = {"contributing.md": "CONTRIBUTING.md", "security.md": "SECURITY.md"}
+TOP_LEVEL_PAGES = {
+    "changelog.md": "CHANGELOG.md",
+    "contributing.md": "CONTRIBUTING.md",
+    "security.md": "SECURITY.md",
+}
 """Pages whose files stay at the top of the repository, where GitHub looks for them."""
 MOVED_PAGES = {
     "building.md": "docker.md",

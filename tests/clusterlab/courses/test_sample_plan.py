@@ -12,8 +12,8 @@ from clusterlab.content.week.registry import all_days
 from clusterlab.courses.models import EXAM, LESSONS
 from clusterlab.courses.plan import sample
 from clusterlab.courses.plan.agenda import Agenda
-from tests.clusterlab.old_forms.record import read_forms
 from tests.support.server.assignments import Planner
+from tests.support.server.html_forms import read_forms
 
 pytestmark = pytest.mark.django_db
 

@@ -9,10 +9,10 @@ from clusterlab.content.lessons.registry import course_lessons
 from clusterlab.courses import dates
 from clusterlab.courses.models import ASSISTANT, LESSONS, Adjustment
 from clusterlab.replays import ready_made
-from tests.clusterlab.old_forms.record import read_forms
 from tests.support.server.assignments import Planner
 from tests.support.server.courses import assign, enroll, staff_client
 from tests.support.server.grades import read
+from tests.support.server.html_forms import read_forms
 
 pytestmark = pytest.mark.django_db
 
