@@ -5,6 +5,7 @@ import logging
 import os
 import re
 import secrets
+import sqlite3
 import sys
 import tempfile
 from pathlib import Path
@@ -15,6 +16,7 @@ import dj_database_url
 
 from clusterlab import addresses
 from clusterlab.permissions import make_private
+from clusterlab.sqlite import pragmas
 
 _CODE = Path(__file__).resolve().parent
 _PACKED = _CODE / "packed"
@@ -235,11 +237,11 @@ def _database() -> dict[str, Any]:
         raise SystemExit("DATABASE_URL must look like postgres://USER@SERVER/NAME.") from None
     if found["ENGINE"].endswith("sqlite3"):
         # One writer at a time, others wait a second: a host that waited longer would lose its leases,
-        # and it tries again anyway. A killed process loses nothing.
+        # and it tries again anyway.
         found["OPTIONS"] = {
             "transaction_mode": "IMMEDIATE",
             "timeout": 1,
-            "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL;",
+            "init_command": pragmas(sqlite3.sqlite_version_info),
         }
         found["TEST"] = {"NAME": str(STATE_DIR / "test.sqlite3")}
     elif "postgres" in found["ENGINE"]:

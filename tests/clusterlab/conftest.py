@@ -32,6 +32,8 @@ def django_db_keepdb() -> bool:
     if connection.vendor != "sqlite":
         return False
     copy_migrated_database(Path(connection.settings_dict["TEST"]["NAME"]))
+    # No test cuts the power, so none has to wait for the disk.
+    connection.settings_dict["OPTIONS"]["init_command"] += "PRAGMA synchronous=OFF;"
     return True
 
 

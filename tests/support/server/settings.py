@@ -46,3 +46,6 @@ web_limits.MESSAGES_PER_SECOND = web_limits.MESSAGES_BURST = 10_000
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 # A test only pays for the ready-made replays that it opens.
 del CELERY_BEAT_SCHEDULE["prepare-replays"]  # noqa: F405
+# No test cuts the power, so none has to wait for the disk.
+if "init_command" in (_options := DATABASES["default"]["OPTIONS"]):  # noqa: F405
+    _options["init_command"] += "PRAGMA synchronous=OFF;"
