@@ -31,7 +31,7 @@ x-app: &app
     EMAIL_PORT: ${EMAIL_PORT:-25}
     EMAIL_HOST_USER: ${EMAIL_HOST_USER:-}
     EMAIL_HOST_PASSWORD: ${EMAIL_HOST_PASSWORD:-}
-    EMAIL_USE_TLS: ${EMAIL_USE_TLS:-0}
+    EMAIL_USE_TLS: ${EMAIL_USE_TLS:-}
     EMAIL_FROM: ${EMAIL_FROM:-clusterlab@localhost}
     METRICS_TOKEN: ${METRICS_TOKEN:-}
     LOG_LEVEL: ${LOG_LEVEL:-WARNING}
@@ -64,7 +64,8 @@ services:
   web:
     <<: *app
     command: sh -c "python manage.py setup_link --port ${PORT:-8000} && exec daphne -e tcp:8000:interface=0.0.0.0:backlog=1024 --no-server-name -v 0 --websocket-max-message-size 4194304 --websocket-max-frame-size 4194304 clusterlab.asgi:application"
-    ports: ["${PORT:-8000}:8000"]
+    # As with `make run`, only this machine can connect unless HOST says otherwise.
+    ports: ["${HOST:-127.0.0.1}:${PORT:-8000}:8000"]
     healthcheck:
       test: [CMD, python, -c, "import urllib.request; urllib.request.urlopen('http://127.0.0.1:8000/healthz')"]
       interval: 10s

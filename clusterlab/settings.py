@@ -87,12 +87,14 @@ def _number(name: str, default: int) -> int:
     return int(given)
 
 
-def _is_on(name: str) -> bool:
+def _is_on(name: str, default: bool = False) -> bool:
     """Tell whether a setting is switched on, as people write that."""
     given = os.environ.get(name, "").strip()
+    if not given:
+        return default
     if given.lower() in ("1", "true", "yes", "on"):
         return True
-    if given.lower() in ("", "0", "false", "no", "off"):
+    if given.lower() in ("0", "false", "no", "off"):
         return False
     raise SystemExit(f"{name} must be 1 or 0, not {given!r}.")
 
@@ -357,7 +359,9 @@ EMAIL_HOST_USER = os.environ.get("EMAIL_HOST_USER", "")
 EMAIL_HOST_PASSWORD = os.environ.get("EMAIL_HOST_PASSWORD", "")
 EMAIL_USE_SSL = EMAIL_PORT == 465
 """On port 465, the server expects TLS from the first byte instead of STARTTLS (RFC 8314)."""
-EMAIL_USE_TLS = _is_on("EMAIL_USE_TLS") and not EMAIL_USE_SSL
+_IS_MAIL_LOCAL = EMAIL_HOST.lower() in ("localhost", "127.0.0.1", "::1")
+EMAIL_USE_TLS = _is_on("EMAIL_USE_TLS", default=not _IS_MAIL_LOCAL) and not EMAIL_USE_SSL
+"""Mail carries sign-in links and the server's password, so it's encrypted whenever it leaves this machine."""
 EMAIL_TIMEOUT = 10
 DEFAULT_FROM_EMAIL = os.environ.get("EMAIL_FROM", "clusterlab@localhost")
 

@@ -191,7 +191,7 @@ OF_SITES: dict[str, tuple[str, str, Any]] = {
     "EMAIL_PORT": ("587", "EMAIL_PORT", 587),
     "EMAIL_HOST_USER": ("kim", "EMAIL_HOST_USER", "kim"),
     "EMAIL_HOST_PASSWORD": ("p$a", "EMAIL_HOST_PASSWORD", "p$a"),
-    "EMAIL_USE_TLS": ("1", "EMAIL_USE_TLS", True),
+    "EMAIL_USE_TLS": ("0", "EMAIL_USE_TLS", False),
     "EMAIL_FROM": ("lab@a.example", "DEFAULT_FROM_EMAIL", "lab@a.example"),
     "METRICS_TOKEN": ("a token", "METRICS_TOKEN", "a token"),
     "LOG_LEVEL": ("INFO", "LOGGING", None),
@@ -221,6 +221,24 @@ def test_container_settings_reach_the_server(
     base = found["DATABASES"]["default"]
     assert (base["HOST"], base["USER"], base["NAME"]) == ("postgres", "clusterlab", "clusterlab")
     assert chosen.environment["PGPASSWORD"] == "with/slash"
+
+
+@pytest.mark.parametrize(
+    ("given", "published"),
+    [
+        ({}, "127.0.0.1:8000:8000"),
+        ({"PORT": "9000"}, "127.0.0.1:9000:8000"),
+        ({"HOST": "0.0.0.0"}, "0.0.0.0:8000:8000"),
+    ],
+)
+def test_only_this_machine_reaches_the_containers_unless_host_is_set(
+    given: dict[str, str], published: str
+) -> None:
+    composed = Composed(SECRET_KEY="s", DB_PASSWORD="p", **given)
+    ports = [port for each in composed.services.values() for port in each.get("ports", ())]
+
+    assert list(map(composed.filled, ports)) == [published]
+    assert composed.environment["HOST"] == "0.0.0.0"
 
 
 def test_a_private_certificate_authority_reaches_every_container() -> None:

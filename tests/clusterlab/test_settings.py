@@ -204,6 +204,23 @@ def test_a_folder_may_have_any_name(tmp_path: Path) -> None:
     assert found["DATABASES"]["default"]["NAME"] == str(state / "clusterlab.sqlite3")
 
 
+@pytest.mark.parametrize(
+    ("host", "given", "uses_starttls"),
+    [
+        ("mail.school.example", "", True),
+        ("10.0.0.7", "", True),
+        ("mail.school.example", "0", False),
+        ("localhost", "", False),
+        ("127.0.0.1", "", False),
+        ("localhost", "1", True),
+    ],
+)
+def test_mail_that_leaves_the_machine_is_encrypted_by_default(
+    host: str, given: str, uses_starttls: bool
+) -> None:
+    assert read_settings(EMAIL_HOST=host, EMAIL_USE_TLS=given)["EMAIL_USE_TLS"] is uses_starttls
+
+
 @pytest.mark.parametrize(("port", "is_implicit"), [("465", True), ("587", False)])
 def test_mail_uses_the_tls_mode_of_its_port_and_times_out(port: str, is_implicit: bool) -> None:
     found = read_settings(EMAIL_PORT=port, EMAIL_USE_TLS="1")

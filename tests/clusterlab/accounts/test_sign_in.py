@@ -106,7 +106,7 @@ def test_the_setup_link_works_once_behind_the_documented_proxies(settings: Any) 
 def test_compose_prints_the_setup_link_with_the_published_port(
     settings: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    composed = Composed(SECRET_KEY="s", DB_PASSWORD="p", PORT="127.0.0.1:9000")
+    composed = Composed(SECRET_KEY="s", DB_PASSWORD="p", PORT="9000")
     monkeypatch.setenv("HOST", composed.environment["HOST"])
     settings.ALLOWED_HOSTS = [composed.environment["ALLOWED_HOSTS"]]
     (args,) = re.findall(r"manage\.py setup_link (.*?) &&", composed.commands["web"][-1])

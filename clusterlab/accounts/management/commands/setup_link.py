@@ -18,8 +18,7 @@ class Command(BaseCommand):
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument(
             "--port",
-            # Docker publishes ports as PORT or ADDRESS:PORT.
-            type=lambda text: int(text.rpartition(":")[2]),
+            type=int,
             default=os.environ.get("PORT", "8000"),
             help="the port that visitors connect to (default: $PORT or 8000)",
         )
