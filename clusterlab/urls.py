@@ -1,7 +1,6 @@
 """Root URL configuration. Middleware handles /healthz, /readyz and /metrics."""
 
 from django.urls import include, path
-from django.views.generic import RedirectView
 from django.views.i18n import set_language
 
 from clusterlab.chaos import views as chaos
@@ -48,7 +47,6 @@ urlpatterns = [
     LESSON.path(
         "lesson/<str:name>/still/<str:step>/<str:phase>", stills.still, name="lesson-still"
     ),
-    LESSON.path("incident", lessons.incident, name="incident"),
     LESSON.path("learned", lessons.learned, name="learned"),
     CLOSED_GET.path("review", review.review, name="review"),
     REVIEW.path("review/answer", review.answer, name="review-answer"),
@@ -86,7 +84,6 @@ urlpatterns = [
     OPEN.path("words/<str:language>.js", views.words_script, name="words-script"),
     OPEN.path("terminal/<str:language>.json", views.terminal, name="terminal"),
     OPEN.path("schema/<str:language>/<str:name>.json", editor.schema, name="schema"),
-    OPEN.path("static/vendor/OFL.txt", RedirectView.as_view(url="/static/vendor/NOTICES.txt")),
     OPEN.path("teach/status", site_status, name="site-status"),
     path("", include("clusterlab.accounts.urls")),
     path("", include("clusterlab.replays.urls")),

@@ -20,12 +20,6 @@ TOP_LEVEL_PAGES = {
     "security.md": "SECURITY.md",
 }
 """Pages whose files stay at the top of the repository, where GitHub looks for them."""
-MOVED_PAGES = {
-    "building.md": "docker.md",
-    "decisions/0011-a-rewritten-lesson-has-two-editions.md": "decisions/0011-earlier-editions-are-archived.md",
-    "developing.md": "contributing.md",
-}
-"""Former addresses, and the pages that they redirect to."""
 PICTURE_TYPES = {".webp": "image/webp", ".svg": "image/svg+xml"}
 _markdown = MarkdownIt("commonmark", {"html": False}).enable("table")
 

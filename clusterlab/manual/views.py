@@ -1,13 +1,12 @@
 """The manual's only view."""
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
 from clusterlab.manual.pages import (
     INDEX,
-    MOVED_PAGES,
     PICTURE_TYPES,
     find_audience,
     in_language,
@@ -20,8 +19,6 @@ from clusterlab.manual.search import QUERY_LENGTH, search
 @require_safe
 def manual(request: HttpRequest, name: str = INDEX) -> HttpResponse:
     """Return a picture, search results, or a page in the reader's language if possible."""
-    if name in MOVED_PAGES:
-        return redirect("manual", MOVED_PAGES[name], permanent=True)
     files = list_files()
     if name not in files:
         raise Http404

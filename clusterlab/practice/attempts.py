@@ -40,7 +40,6 @@ from clusterlab.practice.models import (
     Attempt,
     AttemptTask,
 )
-from clusterlab.practice.timing import seconds_left as seconds_left
 from clusterlab.runtime.models import ID_PATTERN, Link
 from clusterlab.transactions import restartable
 
@@ -137,7 +136,7 @@ def enforce_deadline(attempt: Attempt) -> None:
         attempt.limit_s = max(assigned.limit_s, timing.seconds_used(attempt))
         attempt.save(update_fields=("limit_s",))
         transaction.on_commit(timing.publish_deadlines)
-    if seconds_left(attempt) == 0:
+    if timing.seconds_left(attempt) == 0:
         finish(attempt)
 
 
@@ -251,7 +250,7 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
     return {
         "mode": attempt.mode,
         "number": row.number,
-        "left_s": seconds_left(attempt),
+        "left_s": timing.seconds_left(attempt),
         "is_paused": timing.current_outage_s(attempt) > 0,
         "is_finished": attempt.finished_at is not None,
         "is_closed_by_exam": attempt.mode == PRACTICE and not has_help,

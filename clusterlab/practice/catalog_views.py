@@ -19,7 +19,15 @@ from clusterlab.accounts.models import Person
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks import registry
 from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, SURVIVAL_TITLE, TOPICS, Task
-from clusterlab.practice import attempts, coursework, history, limits, shop_jobs, survival_path
+from clusterlab.practice import (
+    attempts,
+    coursework,
+    history,
+    limits,
+    shop_jobs,
+    survival_path,
+    timing,
+)
 from clusterlab.practice.models import DRILL, EXAM, PRACTICE, Attempt, AttemptTask
 from clusterlab.practice.scores import Score, total_score
 
@@ -159,5 +167,5 @@ def _ago(moment: datetime) -> str:
 
 
 def _minutes_left(attempt: Attempt) -> int | None:
-    left = attempts.seconds_left(attempt)
+    left = timing.seconds_left(attempt)
     return None if left is None else ceil(left / 60)

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable
 from django.conf import settings
 
 from clusterlab.accounts.models import Person
-from clusterlab.content.tasks.incident import incident_names
 from clusterlab.content.tasks.registry import all_tasks, find_task, listed_tasks, new_seed
 from clusterlab.content.tasks.schema import BUNDLED, TOPICS, Task
 from clusterlab.practice import history, limits
@@ -31,11 +30,6 @@ def pick_variant(name: str) -> Task | None:
     if sample and sample.definition.survival and sample.source == BUNDLED:
         return sample
     return find_task(name, new_seed())
-
-
-def pick_incident(person: Person | None) -> str:
-    """Return the incident that a person has seen least recently."""
-    return _freshest_first(person, incident_names())[0]
 
 
 def pick_exam(person: Person | None) -> list[str]:

@@ -12,7 +12,6 @@ from django.views.decorators.http import require_POST, require_safe
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.registry import is_listed
-from clusterlab.content.tasks.schema import INCIDENT
 from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.translations import UnicodeJSONEncoder
@@ -68,8 +67,7 @@ def start(request: HttpRequest) -> HttpResponse:
 
 def _task_names(request: HttpRequest, person: Person | None, mode: str) -> list[str]:
     if mode == PRACTICE:
-        name = request.POST.get("task", "")
-        return [selection.pick_incident(person) if name == INCIDENT else name]
+        return [request.POST.get("task", "")]
     if mode == EXAM:
         return selection.pick_exam(person)
     if "from" in request.POST:

@@ -5,7 +5,6 @@ from collections.abc import Callable
 from msgspec.structs import replace
 
 from simulation.containers import executables
-from simulation.containers.apps import source
 from simulation.containers.images import installed_servers, programs
 from simulation.containers.images.contents import MISQUOTED, VARIABLE, has_program
 from simulation.containers.images.permissions import ENTRYPOINT_PROGRAMS
@@ -15,6 +14,7 @@ from simulation.containers.images.profiles import (
     QUICK_STOP,
     Profile,
 )
+from simulation.containers.languages.commands import is_source_program
 from simulation.containers.logs import ScheduledLogLine
 from simulation.containers.scripts.programs import (
     ALWAYS_INSTALLED,
@@ -179,7 +179,7 @@ def is_own_server(profile: Profile, words: Words) -> bool:
     if "httpd-foreground" in server_names:
         server_names |= {"httpd", "apachectl"}
     name = words[0].rpartition("/")[2]
-    is_custom = _is_file(profile, words[0]) or source.is_source_program(words)
+    is_custom = _is_file(profile, words[0]) or is_source_program(words)
     is_custom = is_custom and not profile.entry.pages
     return (
         profile.exits_after is None

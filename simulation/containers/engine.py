@@ -22,10 +22,8 @@ from simulation.containers.behavior import Behavior
 from simulation.containers.docker_apps import DockerApp
 from simulation.containers.docker_container import (
     MAIN,
-    command_of,
     engine_of,
     image_files_in,
-    image_of,
     keep_notes,
     print_lines,
     process_of,
@@ -75,9 +73,6 @@ RETRY_DELAY: Duration = SECOND
 LEAK_INTERVAL: Duration = 5 * SECOND
 BOOT_RESTART_DELAY: Duration = 2 * SECOND
 """The delay between a machine's boot and the daemon restarting its containers."""
-
-
-__all__ = ["command_of", "engine_of", "image_of", "process_of"]
 
 
 # --- starting

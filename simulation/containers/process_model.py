@@ -38,6 +38,7 @@ from simulation.containers.images.profiles import (
     Profile,
 )
 from simulation.containers.infrastructure import Infrastructure
+from simulation.containers.languages.commands import is_source_program
 from simulation.containers.scripts.programs import SHELLS, is_daemon, program_name
 from simulation.kernel.records import Record
 from simulation.kernel.units import MIB, Bytes
@@ -139,7 +140,7 @@ def find_server(
             else _own_program(infra, machine, container, words, variables)
         )
         return replace(model, is_daemon=is_daemon(words, lambda: config))
-    if not source.is_source_program(words):
+    if not is_source_program(words):
         return None
     behavior = Behavior(source.STARTUP_TIME, QUICK_STOP, ports=None)
     return ProcessModel(behavior, source.WEB_APP_MEMORY, server=source.NAME, words=words)

@@ -5,6 +5,7 @@ action checks the free memory first.
 """
 
 from simulation.containers import engine
+from simulation.containers.docker_container import engine_of
 from simulation.containers.images.profiles import parse_reference
 from simulation.containers.infrastructure import Infrastructure
 from simulation.kernel.reasons import Refused
@@ -32,7 +33,7 @@ def start_fill(infra: Infrastructure, machine: Machine, image: str) -> None:
 
 
 def _schedule_next(infra: Infrastructure, machine: Machine) -> None:
-    filling = engine.engine_of(machine).filling
+    filling = engine_of(machine).filling
     assert filling is not None, f"{machine.name} isn't being filled"
     data = (filling.image, filling.number)
     infra.timeline.at(infra.now + FILL_INTERVAL, "docker/fills", machine.name, data, Phase.REALITY)
@@ -49,17 +50,17 @@ def fill_next(infra: Infrastructure, event: Event) -> None:
         or event.data != (filling.image, filling.number)
     ):
         return
-    containers = engine.engine_of(machine).containers
+    containers = engine_of(machine).containers
     needed_bytes = infra.images.profile(filling.image).memory
     free_bytes = memory.free_bytes(machine)
     if free_bytes < needed_bytes or len(containers) >= CONTAINERS_MAX:
-        engine.engine_of(machine).filling = FillProgress(filling.image, filling.number, True)
+        engine_of(machine).filling = FillProgress(filling.image, filling.number, True)
         infra.add_to_ledger(
             "server-full", f"Machine/{machine.name}", (),
             node=machine.name, image=filling.image, needed_bytes=needed_bytes, free_bytes=max(0, free_bytes),
         )  # fmt: skip
         return
-    state = engine.engine_of(machine)
+    state = engine_of(machine)
     reference = parse_reference(filling.image)
     assert reference is not None, f"{filling.image} isn't a valid image name"
     base_name = reference.path.rpartition("/")[2]

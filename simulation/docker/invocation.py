@@ -6,8 +6,8 @@ requests: an engine finishes a request even if the client is interrupted.
 
 from collections.abc import Callable
 
+from simulation.containers.docker_container import engine_of
 from simulation.containers.docker_invocation import Invocation, Step
-from simulation.containers.engine import engine_of
 from simulation.containers.infrastructure import Infrastructure
 from simulation.docker.lookup import get_container
 from simulation.docker.parser import ParsedCommand

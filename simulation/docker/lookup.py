@@ -1,6 +1,6 @@
 """Lookup of the server, container or image that a docker command names."""
 
-from simulation.containers import engine
+from simulation.containers.docker_container import engine_of
 from simulation.containers.images.profiles import (
     Reference,
     invalid_reference_message,
@@ -48,7 +48,7 @@ def get_container(machine: Machine, ref: str) -> Container:
 
 def find_container(machine: Machine, ref: str) -> Container | None:
     """Return a container by name or ID prefix, or None."""
-    containers = engine.engine_of(machine).containers
+    containers = engine_of(machine).containers
     name = ref.removeprefix("/")
     named = next(
         (container for container in containers.values() if container.spec.name == name), None
@@ -69,7 +69,7 @@ def require_reference(text: str) -> Reference:
 
 def find_image(machine: Machine, ref: str) -> Image | None:
     """Return an image by name or ID prefix, or None."""
-    store = engine.engine_of(machine)
+    store = engine_of(machine)
     parsed = parse_reference(ref)
     if parsed is not None and parsed.name in store.tags:
         return store.images[store.tags[parsed.name]]
@@ -95,7 +95,7 @@ def get_image(machine: Machine, ref: str) -> Image:
 
 def repo_tags(machine: Machine, image: Image) -> list[str]:
     """Return an image's names in their short form, such as nginx:latest."""
-    tags = engine.engine_of(machine).tags
+    tags = engine_of(machine).tags
     parsed = [parse_reference(name) for name, key in sorted(tags.items()) if key == image.id]
     return [familiar_name(each) for each in parsed if each is not None]
 

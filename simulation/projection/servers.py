@@ -5,8 +5,14 @@ Everything is the actual state, except for a container's state, which is what it
 
 from typing import Any
 
-from simulation.containers import dockerfile, engine, published_ports, virtual_machines
-from simulation.containers.docker_container import base_profile_of, exec_context_of
+from simulation.containers import dockerfile, published_ports, virtual_machines
+from simulation.containers.docker_container import (
+    base_profile_of,
+    engine_of,
+    exec_context_of,
+    image_of,
+    process_of,
+)
 from simulation.containers.exec_commands import KERNEL
 from simulation.containers.images.profiles import parse_reference
 from simulation.containers.process_model import process_model_of
@@ -32,7 +38,7 @@ LIBRARIES = "/libraries"
 
 def server_tables(world: World, files: Rows) -> dict[str, Rows]:
     """Return the tables that only a Docker lab has. `files` has each file's version."""
-    stores = {name: engine.engine_of(world.machines[name]) for name in world.servers()}
+    stores = {name: engine_of(world.machines[name]) for name in world.servers()}
     tables = image_tables(world, stores, world.outside.files)
     return {
         "server": {
@@ -93,9 +99,7 @@ def _server_row(world: World, machine: Machine, store: EngineState) -> Row:
         "kernel": KERNEL,
         "free": max(0, memory.free_bytes(machine)) if machine.is_on else machine.memory,
         "disk": disk.used_bytes(store),
-        "running": sum(
-            engine.process_of(machine, e) is not None for e in store.containers.values()
-        ),
+        "running": sum(process_of(machine, e) is not None for e in store.containers.values()),
         "context": world.outside.context == machine.name,
         "filling": filling
         and {"image": filling.image, "number": filling.number, "full": filling.is_full},
@@ -132,8 +136,8 @@ def _tile_label(image: str) -> str:
 
 
 def _container_row(world: World, machine: Machine, container: Container) -> Row:
-    process = engine.process_of(machine, container)
-    image = engine.image_of(machine, container)
+    process = process_of(machine, container)
+    image = image_of(machine, container)
     return {
         "server": machine.name,
         "name": container.spec.name,
@@ -185,7 +189,7 @@ def _memory_footprint(world: World, machine: Machine, container: Container) -> i
 
     If its server is off, return its earlier usage, so that it keeps its size in the diagram.
     """
-    process = engine.process_of(machine, container)
+    process = process_of(machine, container)
     if process is not None:
         return process.memory
     return process_model_of(world, machine, container).memory if container.is_running else 0

@@ -31,24 +31,6 @@ def test_the_index_leads_to_every_page_and_no_link_is_broken(client):
     assert pages - responses.keys() == set()
 
 
-@pytest.mark.parametrize(
-    ("old", "new"),
-    [
-        ("building.md", "docker.md"),
-        (
-            "decisions/0011-a-rewritten-lesson-has-two-editions.md",
-            "decisions/0011-earlier-editions-are-archived.md",
-        ),
-        ("developing.md", "contributing.md"),
-    ],
-)
-def test_a_merged_page_redirects(client, old, new):
-    response = client.get(f"/manual/{old}", follow=True)
-
-    assert response.redirect_chain == [(f"/manual/{new}", 301)]
-    assert response.status_code == 200
-
-
 def test_the_contributing_guide_and_the_recipes_link_to_each_other(client):
     assert 'href="recipes.md#add-a-test"' in client.get("/manual/contributing.md").text
     assert 'href="contributing.md#changing-a-form"' in client.get("/manual/recipes.md").text

@@ -53,9 +53,6 @@ class FilePieces(msgspec.Struct, tag="file", tag_field="kind"):
     lines: list[Line]
     applies: bool
     """Whether the file is applied as soon as it's saved."""
-    rows: list[str | None]
-    """For pages from an earlier release: the lines that stay, with None for a gap that `pieces` fill."""
-    pieces: list[str]
 
 
 Pieces = CommandPieces | FilePieces
@@ -136,15 +133,7 @@ def _file_pieces(edit: Edit, scene: Scene, applies: bool, mistakes: Sequence[Edi
         others = removed or [text for text in texts if _is_content(text)][1:4]
         for n in written:
             lines[n] = Line("", _mix([texts[n]], others))
-    rows = [
-        None if n in written else text
-        for n, text in enumerate(texts)
-        if not (n in written and n - 1 in written)
-    ]
-    wrong = ((line.prefix + choice).strip() for line in lines for choice in line.choices)
-    return FilePieces(
-        edit.file, lines, applies, rows, _mix([texts[n].strip() for n in written], wrong)
-    )
+    return FilePieces(edit.file, lines, applies)
 
 
 def _layout_blank(text: str, old: str) -> Line | None:

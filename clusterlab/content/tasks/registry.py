@@ -1,4 +1,4 @@
-"""Task registry: the bundled tasks in tasks/, the incidents, and the tasks in the school's lesson folder."""
+"""Task registry: the bundled tasks in tasks/, and the tasks in the school's lesson folder."""
 
 import logging
 import secrets
@@ -18,7 +18,6 @@ from clusterlab.content.files import (
 from clusterlab.content.lessons.loader import SCHOOL_FOLDER_NAME
 from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.problems import InvalidContent, Problem
-from clusterlab.content.tasks.incident import incident_names, load_incident
 from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.schema import BUNDLED, SCHOOL, Task
 from clusterlab.content.tasks.survival import rules_of
@@ -56,7 +55,7 @@ def find_folder(name: str) -> Path | None:
 
 
 def all_tasks() -> dict[str, Task]:
-    """Return a sample variant of every valid task, by name. Incidents aren't included."""
+    """Return a sample variant of every valid task, by name."""
     _load_samples()
     samples = map(_sample, _folders().values())
     return {each.name: each for each in samples if isinstance(each, Task)}
@@ -102,10 +101,8 @@ def school_problems() -> list[Problem]:
 
 
 def find_task(name: str, seed: int, variables: dict[str, str] | None = None) -> Task | None:
-    """Return a variant of a task or an incident, or None if there's no valid task with this name."""
+    """Return a variant of a task, or None if there's no valid task with this name."""
     try:
-        if name in incident_names():
-            return load_incident(name, seed)
         folder = _folders().get(name)
         return _load(folder, seed, variables) if folder else None
     except InvalidContent as mistakes:

@@ -27,8 +27,6 @@ from clusterlab.lessons import solutions
 from clusterlab.practice.selection import pick_exam
 
 DEFAULT_TIMES = {"opens": time(0, 0), "due": time(23, 59)}
-KEPT_IF_OMITTED = ("category", "checks_max", "closes_lessons")
-"""Programs written for an earlier release don't send these fields. Add every new field, and give a checkbox a hidden twin."""
 
 
 def has_started(assignment: Assignment) -> bool:
@@ -227,9 +225,9 @@ class AssignmentForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         """Check the fields that apply to the chosen kind, and combine dates with their times."""
         data: dict[str, Any] = self.cleaned_data
-        for name in KEPT_IF_OMITTED:
-            if self.add_prefix(name) not in self.data:
-                data[name] = getattr(self.instance, name)
+        if not self.course.category_weights:
+            # The page only offers categories in a course that weights them.
+            data["category"] = self.instance.category
         kind = data.get("kind", LESSONS)
         picker = _picker_for(kind)
         data["accepts_late"] = data[_late_field_for(kind)]

@@ -49,17 +49,6 @@ class StartForm(forms.Form):
         )
         self.fields["time"] = with_error(field, gettext("Enter a time such as 23:59."))
         self.fields["purpose"] = rules.purpose_field()
-        # The page always sends this. A program that doesn't gets exams that leave lessons open.
-        self.fields["closes_lessons"] = forms.BooleanField(required=False)
-        edition = forms.TypedChoiceField(
-            choices=[(each, each) for each in sample.EDITIONS],
-            coerce=int,
-            required=False,
-            empty_value=min(sample.EDITIONS),
-        )
-        self.fields["edition"] = with_error(
-            edition, gettext("There’s no such edition of the plan. Reload the page and try again.")
-        )
         self.fields["uses_weights"] = forms.BooleanField(
             label=gettext("Use the plan’s weights"),
             help_text=categories.describe_weights(sample.WEIGHTS),

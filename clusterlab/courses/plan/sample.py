@@ -1,13 +1,12 @@
 """The sample 15-week plan. A test compares it with the table in docs/teaching-a-course.md."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from datetime import UTC, date, datetime, time, timedelta
 from typing import NamedTuple
 
 from django.utils.translation import gettext, gettext_noop
 
 from clusterlab.content.lessons.loader import PROJECT
-from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.courses.assignments import content
 from clusterlab.courses.assignments.forms import DEFAULT_TIMES
 from clusterlab.courses.assignments.rules import DEFAULT_RULES
@@ -95,71 +94,6 @@ WEEKS = (
         category="final",
     ),
 )
-FIRST_WEEKS = (
-    Week(
-        gettext_noop("Containers and images"),
-        "container-or-virtual-machine build-once-run-anywhere",
-    ),
-    Week(gettext_noop("Orchestration and nodes"), "who-repairs-it-at-night who-decides-who-works"),
-    Week(
-        gettext_noop("The control plane and failures"),
-        "nobody-left-to-decide why-three-not-four a-node-dies",
-    ),
-    Week(
-        gettext_noop("Deployments and pods"),
-        "you-only-say-how-many two-programs-one-address",
-        "deploy-an-app",
-    ),
-    Week(gettext_noop("Services"), "one-name-for-many", "expose-an-app"),
-    Week(
-        gettext_noop("Ingress and autoscaling"),
-        "the-way-in-from-outside it-scales-itself",
-        "survive-a-flash-sale",
-    ),
-    Week(gettext_noop("Project"), "project", "build-an-image"),
-    Week(
-        gettext_noop("Midterm"),
-        exam="roll-back-a-release fix-a-service route-with-an-ingress scale-with-demand",
-    ),
-    Week(
-        gettext_noop("Manifests and debugging"),
-        "apply-a-manifest debug-a-pod",
-        "find-the-error-in-the-logs",
-    ),
-    Week(
-        gettext_noop("Configuration"),
-        "change-a-configmap who-can-read-a-secret",
-        "move-settings-to-a-configmap",
-    ),
-    Week(
-        gettext_noop("Probes and resources"),
-        "probe-a-container set-requests-and-limits",
-        "fix-the-probes fit-within-a-quota",
-    ),
-    Week(
-        gettext_noop("Storage and Jobs"),
-        "keep-data-in-a-volume run-a-statefulset run-a-job",
-        "keep-data-across-restarts run-a-batch-job",
-    ),
-    Week(
-        gettext_noop("Scheduling and maintenance"),
-        "place-pods-on-nodes drain-a-node",
-        "reserve-a-node drain-a-node-safely",
-    ),
-    Week(
-        gettext_noop("Security and releases"),
-        "restrict-network-traffic grant-permissions release-a-canary",
-        "allow-only-the-frontend send-traffic-to-a-canary",
-    ),
-    Week(
-        gettext_noop("Final exam"),
-        exam="fix-a-cronjob give-each-replica-a-volume update-without-downtime start-a-stuck-pod "
-        "fix-a-secret grant-least-privilege fix-an-egress-policy survive-a-node-failure",
-        category="final",
-    ),
-)
-"""The plan from before the second course had parts. A request that names no edition gets it."""
-EDITIONS = {1: FIRST_WEEKS, 2: WEEKS}
 
 
 def _work(week: Week) -> Iterator[tuple[str, str, list[content.Item]]]:
@@ -176,15 +110,11 @@ def _work(week: Week) -> Iterator[tuple[str, str, list[content.Item]]]:
             yield kind, category, items
 
 
-def build(
-    course: Course, start: date, class_time: time = CLASS_TIME, weeks: Sequence[Week] = WEEKS
-) -> Iterator[Assignment]:
+def build(course: Course, start: date, class_time: time = CLASS_TIME) -> Iterator[Assignment]:
     """Yield the plan's assignments, unsaved. Work is open for its week, and an exam on the week's first day."""
-    for index, week in enumerate(weeks):
+    for index, week in enumerate(WEEKS):
         first_day = start + timedelta(weeks=index)
-        for kind, category, listed in _work(week):
-            is_numbered = kind == LESSONS and weeks is FIRST_WEEKS
-            items = list(map(_with_number, listed)) if is_numbered else listed
+        for kind, category, items in _work(week):
             weights = {each.name: each.weight for each in items}
             opens_at = datetime.combine(first_day, DEFAULT_TIMES["opens"], course.zone)
             due_at = datetime.combine(
@@ -209,11 +139,6 @@ def build(
                 minutes=sum(each.minutes for each in items) if kind == EXAM else 0,
                 **rules,
             )
-
-
-def _with_number(item: content.Item) -> content.Item:
-    """The first edition follows the lessons' numbers, so its titles have them."""
-    return item._replace(number=all_lessons()[item.name].number)
 
 
 def _title(topic: str, kind: str, items: list[content.Item]) -> str:

@@ -20,10 +20,7 @@ from clusterlab.courses.models import Assignment, Staff
 from clusterlab.courses.views.pages import render_staff_page
 
 CONFIRMED = "confirmed_exams"
-"""Lists what the instructor agreed to, so that they're asked again if more exams are affected by then.
-
-Forms send it empty. A request without it comes from a program, which can't answer a question, so its edit is saved.
-"""
+"""Lists what the instructor agreed to, so that they're asked again if more exams are affected by then."""
 WARNINGS = {
     exam_terms.ENDED: gettext_noop(
         "Exams that will be submitted immediately, because their time will be up: %(n)s."
@@ -64,15 +61,13 @@ def trial_edit(request: HttpRequest, staff: Staff) -> Iterator[None]:
     before, stored = exam_terms.load_terms(staff.course), staff.course.assignments.in_bulk()
     with transaction.atomic():
         yield
-        if CONFIRMED not in request.POST:
-            return
         edits = [(stored[e.pk], e) for e in staff.course.assignments.filter(pk__in=stored)]
         harm = Harm(
             exam_terms.find_harms(before, exam_terms.load_terms(staff.course)),
             started_work.find_backdated(edits),
             started_work.find_reduced(edits),
         )
-        if not harm.names().issubset(request.POST[CONFIRMED].split()):
+        if not harm.names().issubset(request.POST.get(CONFIRMED, "").split()):
             raise UnconfirmedHarm(harm)
 
 

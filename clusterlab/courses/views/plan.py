@@ -72,11 +72,9 @@ def add_sample_plan(request: HttpRequest, staff: Staff) -> HttpResponse:
     if not form.is_valid():
         return _render(request, staff, Grid(course), form)
     class_time = form.cleaned_data["time"] or sample.CLASS_TIME
-    weeks = sample.EDITIONS[form.cleaned_data["edition"]]
-    added = list(sample.build(course, form.cleaned_data["start"], class_time, weeks))
+    added = list(sample.build(course, form.cleaned_data["start"], class_time))
     for each in added:
         rules.set_purpose(each, form.cleaned_data["purpose"])
-        each.closes_lessons &= form.cleaned_data["closes_lessons"]
     with transaction.atomic():
         course.refresh_from_db(from_queryset=Course.objects.select_for_update())
         existing = course.assignments.count()
@@ -135,7 +133,6 @@ def _render(
         "shown_weights": weights,
         "deleted": staff.course.all_assignments.filter(deleted_at__gt=trash.cutoff()),
         "sample_weeks": sample.WEEKS,
-        "sample_edition": max(sample.EDITIONS),
         "sample_weights": sample.WEIGHTS,
         "unweighted": [categories.label(name) for name in sorted(used - set(weights)) if weights],
         "unused": [

@@ -201,17 +201,6 @@ def _resume(pk: int, lesson: Lesson) -> Run:
 
 
 @require_safe
-def incident(request: HttpRequest) -> HttpResponse:
-    """Redirect to the address of a new incident. With `?lesson=NAME`, it practices that lesson."""
-    person = visitors.get_person(request)
-    runs = Run.objects.filter(person=person).order_by("begun_at") if person else Run.objects.none()
-    had = list(runs.values_list("lesson", flat=True))
-    finished = set(runs.filter(done_at__isnull=False).values_list("lesson", flat=True))
-    kinds = incidents.kinds_of(request.GET.get("lesson", "")) or incidents.kinds_for(finished)
-    return disable_caching(redirect("lesson", incidents.pick_incident(had, kinds)))
-
-
-@require_safe
 def learned(request: HttpRequest) -> HttpResponse:
     """Show the rules and terms that a learner has learned."""
     context = review.build_context(visitors.get_person(request), get_language())

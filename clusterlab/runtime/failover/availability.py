@@ -16,11 +16,11 @@ def report_working(host: str) -> None:
 
 
 def working_hosts() -> set[str]:
-    """Return the live hosts that can run commands. Hosts from earlier releases don't report, so assume they can."""
+    """Return the live hosts that can run commands."""
     hosts = sorted(ownership.live_hosts())
     reports = keys.connection().mget([keys.last_working(each) for each in hosts])
     since = clock.time() - limits.BEAT_MAX_S
-    return {host for host, at in zip(hosts, reports, strict=True) if not at or float(at) >= since}
+    return {host for host, at in zip(hosts, reports, strict=True) if at and float(at) >= since}
 
 
 def find_unserved(labs: Sequence[str], hosts: set[str]) -> set[str]:

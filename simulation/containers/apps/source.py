@@ -25,7 +25,6 @@ from simulation.containers.apps.protocol import (
 from simulation.containers.apps.tls import TLS_SETTING, has_no_tls_settings
 from simulation.containers.languages import commands
 from simulation.containers.languages.commands import INTERPRETER_MEMORY, WEB_APP_MEMORY
-from simulation.containers.languages.commands import is_source_program as is_source_program
 from simulation.containers.languages.program import (
     ANY,
     EXPRESS,

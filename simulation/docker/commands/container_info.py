@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.containers import engine
+from simulation.containers.docker_container import command_of, engine_of, image_of, process_of
 from simulation.containers.docker_networks import endpoints_of
 from simulation.containers.infrastructure import Infrastructure
 from simulation.docker import formatter
@@ -33,7 +34,7 @@ def ps(infra: Infrastructure, call: ParsedCommand) -> str:
     machine = get_server(infra, call)
     containers = [
         container
-        for container in engine.engine_of(machine).containers.values()
+        for container in engine_of(machine).containers.values()
         if _should_list(machine, call, container)
     ]
     containers.sort(key=lambda each: (each.created, each.slot), reverse=True)
@@ -64,8 +65,8 @@ def _row(
     infra: Infrastructure, machine: Machine, call: ParsedCommand, container: Container
 ) -> dict[str, Any]:
     """Return the fields of a container in `docker ps`, under the names that `--format` uses."""
-    image = engine.image_of(machine, container)
-    first, *args = engine.command_of(infra, machine, container) or ("",)
+    image = image_of(machine, container)
+    first, *args = command_of(infra, machine, container) or ("",)
     # daemon/list.go quotes arguments that contain a space, without escaping them.
     command = " ".join([first, *(f"'{word}'" if " " in word else word for word in args)])
     writable_size = sum(len(text or "") for text in container.files.values())
@@ -118,7 +119,7 @@ def format_ports(image: Image, container: Container) -> str:
 
 def image_name(machine: Machine, container: Container) -> str:
     """Return a container's image name as typed, or the image's ID if the tag has moved."""
-    names = repo_tags(machine, engine.image_of(machine, container))
+    names = repo_tags(machine, image_of(machine, container))
     typed = container.spec.image
     return typed if typed in names or f"{typed}:latest" in names else truncate_id(container.image)
 
@@ -219,7 +220,7 @@ def top(infra: Infrastructure, call: ParsedCommand) -> str:
     container = get_container(machine, call.args[0])
     if not container.is_running:
         raise DockerError(f"Error response from daemon: container {container.id} is not running")
-    command = " ".join(engine.command_of(infra, machine, container))
+    command = " ".join(command_of(infra, machine, container))
     pid = 1_000 + infra.dice.below(60_000, "process id", container.id, container.attempt)
     start_time = f"{infra.calendar.date_of(container.started):%H:%M}"
     rows = [["UID", "PID", "PPID", "C", "STIME", "TTY", "TIME", "CMD"]]
@@ -231,7 +232,7 @@ def diff(infra: Infrastructure, call: ParsedCommand) -> str:
     """Print the changes in a container's writable layer."""
     machine = get_server(infra, call)
     container = get_container(machine, call.args[0])
-    image_files = engine.image_of(machine, container).files
+    image_files = image_of(machine, container).files
     changes = {}
     for path, text in container.files.items():
         if text is None:
@@ -244,7 +245,7 @@ def diff(infra: Infrastructure, call: ParsedCommand) -> str:
 def stats(infra: Infrastructure, call: ParsedCommand) -> str:
     """Print the current resource usage of containers."""
     machine = get_server(infra, call)
-    store = engine.engine_of(machine)
+    store = engine_of(machine)
     containers = [get_container(machine, ref) for ref in call.args] or list(
         store.containers.values()
     )
@@ -261,7 +262,7 @@ def stats(infra: Infrastructure, call: ParsedCommand) -> str:
         ]
     ]
     for each in sorted(containers, key=lambda each: each.created, reverse=True):
-        process = engine.process_of(machine, each)
+        process = process_of(machine, each)
         if process is None and not (call.args or call.bool_flag("all")):
             continue
         memory_used = process.memory if process else 0

@@ -1,6 +1,6 @@
 """Read-only image commands: images and history."""
 
-from simulation.containers import engine
+from simulation.containers.docker_container import engine_of
 from simulation.containers.infrastructure import Infrastructure
 from simulation.docker import formatter
 from simulation.docker.lookup import get_image, get_server, repo_tags, truncate_id
@@ -13,9 +13,7 @@ from simulation.machines.machine import Machine
 def list_images(infra: Infrastructure, call: ParsedCommand) -> str:
     """List images, with one row for each tag."""
     machine = get_server(infra, call)
-    images = sorted(
-        engine.engine_of(machine).images.values(), key=lambda each: each.created, reverse=True
-    )
+    images = sorted(engine_of(machine).images.values(), key=lambda each: each.created, reverse=True)
     rows = [row for image in images for row in _image_rows(infra, machine, call, image)]
     rows = [row for row in rows if _matches_filters(call, row)]
     if call.bool_flag("quiet"):

@@ -3,7 +3,7 @@
 import json
 from typing import Any
 
-from simulation.containers import engine
+from simulation.containers.docker_container import command_of, image_of
 from simulation.containers.infrastructure import Infrastructure
 from simulation.docker.commands.network import endpoints_json, find_network, network_json
 from simulation.docker.lookup import find_container, find_image, get_server, repo_tags
@@ -64,8 +64,8 @@ def _date(infra: Infrastructure, instant: Instant) -> str:
 
 def container_json(infra: Infrastructure, machine: Machine, container: Container) -> dict[str, Any]:
     """Return a container in the format of the Engine API."""
-    command = engine.command_of(infra, machine, container)
-    image, spec = engine.image_of(machine, container), container.spec
+    command = command_of(infra, machine, container)
+    image, spec = image_of(machine, container), container.spec
     entrypoint = image.config.entrypoint if spec.entrypoint is None else spec.entrypoint
     bindings = {
         f"{container_port}/tcp": [{"HostIp": "", "HostPort": str(host_port)}]

@@ -5,7 +5,7 @@ The container and image commands are implemented in separate modules.
 
 from collections.abc import Callable
 
-from simulation.containers import engine
+from simulation.containers.docker_container import engine_of
 from simulation.containers.infrastructure import Infrastructure
 from simulation.docker import formatter, usage
 from simulation.docker.commands import inspect, network
@@ -74,7 +74,7 @@ def version(infra: Infrastructure, call: ParsedCommand) -> str:
 def info(infra: Infrastructure, call: ParsedCommand) -> str:
     """Print a summary of the engine and its server."""
     machine = get_server(infra, call)
-    store = engine.engine_of(machine)
+    store = engine_of(machine)
     states = [container.state for container in store.containers.values()]
     running = sum(container.is_running for container in store.containers.values())
     lines = [
@@ -91,7 +91,7 @@ def info(infra: Infrastructure, call: ParsedCommand) -> str:
 
 def list_volumes(infra: Infrastructure, call: ParsedCommand) -> str:
     """List volumes."""
-    names = sorted(engine.engine_of(get_server(infra, call)).volumes)
+    names = sorted(engine_of(get_server(infra, call)).volumes)
     if call.bool_flag("quiet"):
         return "".join(f"{name}\n" for name in names)
     return formatter.render_table([["DRIVER", "VOLUME NAME"], *(["local", name] for name in names)])
@@ -100,7 +100,7 @@ def list_volumes(infra: Infrastructure, call: ParsedCommand) -> str:
 def disk_usage(infra: Infrastructure, call: ParsedCommand) -> str:
     """Print Docker's disk usage. A shared layer counts once."""
     machine = get_server(infra, call)
-    store = engine.engine_of(machine)
+    store = engine_of(machine)
     layers = {layer.id: layer.size for image in store.images.values() for layer in image.layers}
     used_images = {container.image for container in store.containers.values()}
     used_layers = {layer.id for key in used_images for layer in store.images[key].layers}

@@ -8,11 +8,11 @@ from typing import Any, NamedTuple
 
 from simulation.containers import (
     docker_requests,
-    engine,
     packages,
     published_ports,
     virtual_machines,
 )
+from simulation.containers.docker_container import engine_of, process_of
 from simulation.containers.languages.commands import analyze
 from simulation.containers.languages.program import Context, Program
 from simulation.docker.lookup import find_image
@@ -51,7 +51,7 @@ CONTAINER: dict[str, Field] = {
     "exists": (False, lambda facts, hosted: True),
     "server": ("", lambda facts, hosted: hosted.machine.name),
     "status": ("", lambda facts, hosted: hosted.container.state),
-    "running": (False, lambda facts, hosted: engine.process_of(*hosted) is not None),
+    "running": (False, lambda facts, hosted: process_of(*hosted) is not None),
     "serves": (
         False,
         lambda facts, hosted: published_ports.is_container_serving(facts.world, *hosted),
@@ -78,7 +78,7 @@ requests: user requests per second.
 def _containers(facts: Facts, server: str) -> Iterator[HostedContainer]:
     for machine in _servers(facts):
         if server in ("", machine.name):
-            for each in engine.engine_of(machine).containers.values():
+            for each in engine_of(machine).containers.values():
                 yield HostedContainer(machine, each)
 
 
@@ -134,9 +134,7 @@ def _oom_kills(facts: Facts, machine: Machine) -> int:
 
 def _count_running_containers(facts: Facts, machine: Machine) -> int:
     assert machine.docker is not None, f"{machine.name} has no container engine"
-    return sum(
-        engine.process_of(machine, each) is not None for each in machine.docker.containers.values()
-    )
+    return sum(process_of(machine, each) is not None for each in machine.docker.containers.values())
 
 
 def _serving_vms(facts: Facts, machine: Machine) -> list[Machine]:

@@ -299,30 +299,6 @@ def test_a_waiting_learner_can_continue_when_the_class_ends() -> None:
     assert '"waits": false' in tern.get("/lesson/a-node-dies").content.decode()
 
 
-def test_a_frozen_class_holds_a_learners_incident_too() -> None:
-    hall = Hall("# lesson: a-node-dies\ncue\nown friday until friday/say\n")
-    tern = hall.join("gold tern")
-    tern.post(f"/class/{hall.id}/own")
-    incident = tern.get("/incident").url
-    tern.post(f"{incident}/start")
-    run = Run.objects.exclude(lesson="a-node-dies").get()
-    lab = run.link.lab_id
-    hall.host._take(lab)
-    hall.host._serve([hall.host.labs[lab]])
-
-    hall.do("freeze", on=True)
-    hall.host._serve([hall.host.labs[lab]])
-
-    fields = {"do": "next", "at": f"{run.step}/{run.phase}"}
-    response = tern.post(f"{incident}/act", fields, content_type="application/json")
-    assert (response.status_code, hall.host.labs[lab].pace.frozen) == (409, True)
-    assert tern.post(f"{tern.get('/incident').url}/start").url
-    assert Run.objects.count() == 2
-    hall.do("freeze", on=False)
-    hall.host._serve([hall.host.labs[lab]])
-    assert not hall.host.labs[lab].pace.frozen
-
-
 def test_a_stuck_learner_is_shown_even_if_the_whole_class_is_stuck() -> None:
     hall = Hall("# lesson: a-node-dies\ncue\nown friday until plug/do\n")
     for name in ("gold tern", "grey hare"):

@@ -14,7 +14,7 @@ from clusterlab.courses.assignments import content
 from clusterlab.courses.assignments.rules import DEFAULT_RULES
 from clusterlab.courses.grades import categories
 from clusterlab.courses.lifecycle import creation
-from clusterlab.courses.models import ASSISTANT, EXAM, LESSONS, TASKS, Adjustment
+from clusterlab.courses.models import ASSISTANT, EXAM, LESSONS, TASKS, Adjustment, Course
 from clusterlab.courses.plan import sample
 from clusterlab.lessons.solutions import challenge_tasks
 from tests.support.server.assignments import Planner
@@ -31,7 +31,7 @@ def plan():
 
 def test_the_guide_describes_exactly_the_plan_that_is_created(plan):
     course, guide, rows = (
-        plan.start(edition=2).start().course,
+        plan.start().start().course,
         GUIDE.read_text(encoding="utf-8"),
         [],
     )
@@ -53,9 +53,8 @@ def test_the_guide_describes_exactly_the_plan_that_is_created(plan):
         assert not course.assignments.filter(kind=kind).exclude(**shared).exists()
 
 
-@pytest.mark.parametrize("edition", sample.EDITIONS)
-def test_the_sample_exams_are_unseen_and_supervised(plan, edition):
-    assignments = plan.start(edition=edition).course.assignments
+def test_the_sample_exams_are_unseen_and_supervised(plan):
+    assignments = plan.start().course.assignments
     homework = {name for each in assignments.filter(kind=TASKS) for name in each.items}
     midterm, final = assignments.filter(kind=EXAM)
     assert not {*midterm.items, *final.items} & {*homework, *challenge_tasks()}
@@ -86,7 +85,7 @@ def test_a_bad_start_date_creates_nothing(plan, day):
 
 def test_the_sample_adds_no_weights_to_a_course_that_has_assignments(plan):
     assign(plan.course)
-    assert (plan.start().course.category_weights, plan.course.assignments.count()) == ({}, 26)
+    assert (plan.start().course.category_weights, plan.course.assignments.count()) == ({}, 27)
     assert not plan.course.assignments.exclude(purpose="").exists()
 
 
@@ -221,7 +220,7 @@ def test_a_copy_keeps_the_weeks_and_weights_but_not_the_trash(plan):
     copy = creation.copy_course(User.objects.get(), plan.course, "Next", 7)
     copy.refresh_from_db()
     assert (copy.starts_on, copy.category_weights) == (date(2090, 2, 13), sample.WEIGHTS)
-    assert (copy.all_assignments.count(), copy.assignments.last().category) == (24, "final")
+    assert (copy.all_assignments.count(), copy.assignments.last().category) == (25, "final")
 
 
 def test_the_plans_address_leads_to_the_assignments_tab(plan: Planner) -> None:
@@ -261,9 +260,11 @@ def test_the_form_shows_and_saves_the_category_once_there_are_weights(plan: Plan
 
     plan.client.post(url, quiz | {"category": "quiz"})
     url = f"{plan.url}/{plan.course.assignments.get(title='Quiz').pk}"
-    plan.client.post(url, quiz)
-
     assert "selected>Quizzes 0%" in plan.client.get(url).text
+
+    Course.objects.update(category_weights={})
+    plan.client.post(url, quiz)
+    assert plan.course.assignments.get(title="Quiz").category == "quiz"
 
 
 def test_the_category_follows_the_type_unless_one_is_chosen(plan: Planner) -> None:

@@ -1,4 +1,4 @@
-"""The sample plan's laws, and the plan that older requests get."""
+"""The sample plan's laws."""
 
 from statistics import fmean
 
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def agenda() -> Agenda:
-    """The plan that today's form creates."""
+    """The plan that the form creates."""
     plan = Planner()
     forms = read_forms(plan.client.get(plan.url).text, plan.url)
     url, data = next((url, data) for url, data in forms if url.endswith("/plan/sample"))
@@ -63,20 +63,3 @@ def test_exams_and_homework_only_test_what_has_been_taught(agenda: Agenda) -> No
 def test_every_day_of_black_friday_week_is_linked_once(agenda: Agenda) -> None:
     linked = [day.name for index in agenda.indexes for day in agenda.days(index)]
     assert sorted(linked) == sorted(each.name for each in all_days())
-
-
-def test_a_request_without_an_edition_keeps_its_plan() -> None:
-    assignments = Planner().start().course.assignments
-    taught = [name for each in assignments.filter(kind=LESSONS) for name in each.items]
-
-    assert [course_lessons()[name].number for name in taught] == [*range(1, 13), 0, *range(13, 27)]
-    assert assignments.count() == 25
-    assert assignments.get(category="project").items == ["project"]
-    assert assignments.filter(title="Lessons 13–14: Manifests and debugging").exists()
-
-
-def test_an_unknown_edition_creates_nothing() -> None:
-    plan = Planner()
-    page = plan.client.post(f"{plan.course.url}/plan/sample", {"start": "2090-02-06", "edition": 9})
-    assert page.status_code == 400 and "no such edition" in page.text
-    assert not plan.course.assignments.exists()

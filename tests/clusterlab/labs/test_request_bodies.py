@@ -98,7 +98,7 @@ def test_too_many_files_get_a_page_with_the_limit_and_no_traceback(admin_user, c
     assert browser.get("/", HTTP_HOST="not a host").status_code == 400
 
 
-@pytest.mark.parametrize(("method", "path"), [("get", "/incident"), ("post", "/join")])
+@pytest.mark.parametrize(("method", "path"), [("get", "/on-call"), ("post", "/join")])
 def test_too_many_fields_get_a_page_with_the_limit_and_no_traceback(
     method: str, path: str, caplog
 ) -> None:

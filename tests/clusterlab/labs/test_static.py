@@ -9,7 +9,7 @@ import pytest
 from asgiref.testing import ApplicationCommunicator
 from django.conf import settings
 from django.core.management import call_command
-from django.test import Client, override_settings
+from django.test import override_settings
 
 from clusterlab.labs.static_files import StaticFilesMiddleware
 from tests.support.server.running import PATIENCE_S
@@ -88,12 +88,6 @@ async def test_a_file_with_a_content_hash_is_cached_forever() -> None:
 async def test_django_handles_everything_else() -> None:
     for path in ("/", "/lab/x", "/static/", "/static/../manage.py", "/static/no-such-file.js"):
         assert await asked(StaticFilesMiddleware(django), path) == (204, {}, b"a page")
-
-
-def test_the_address_of_the_font_license_leads_to_its_text(client: Client) -> None:
-    url = client.get("/static/vendor/OFL.txt")["Location"]
-
-    assert "SIL OPEN FONT LICENSE" in (STATIC / url.removeprefix("/static/")).read_text("utf-8")
 
 
 def _first_member(content: bytes) -> tuple[bytes, bytes]:

@@ -195,9 +195,8 @@ def test_a_command_that_is_sent_again_is_recorded_once() -> None:
 
 
 def test_bad_requests_get_clear_errors() -> None:
-    learner, stranger = Candidate(task="incident"), Client()
+    learner, stranger = Candidate(), Client()
 
-    assert learner.row.name.startswith("incident-")
     assert learner.act("flag")["tasks"][0]["is_flagged"]
     assert learner.act("explode", 400)["error"] == learner.act("flag", 400, on="yes")["error"]
     assert stranger.get(f"{learner.url}/1/state").status_code == 404

@@ -5,7 +5,7 @@ import redis
 
 from clusterlab.practice import timing
 from clusterlab.runtime import keys
-from clusterlab.runtime.failover import ownership
+from clusterlab.runtime.failover import availability, ownership
 from clusterlab.runtime.failover.watchdog_process import ENDED, PENDING
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab
@@ -29,6 +29,7 @@ def no_hosts() -> None:
 
 def only_another_host() -> None:
     ownership.renew_leases([], "other")
+    availability.report_working("other")
 
 
 def shown(learner: Candidate) -> tuple[int, bool]:
@@ -86,6 +87,7 @@ def test_a_quick_failover_is_not_an_outage(exam, clock) -> None:
 def test_overloading_the_only_host_stops_everyone_elses_clock(exam, clock, verdict) -> None:
     neighbor = Candidate("exam").open()
     ownership.renew_leases([], "host")
+    availability.report_working("host")
     keys.connection().set(keys.current_work("host"), exam.row.lab_id, ex=600)
     keys.connection().set(keys.verdict("host"), verdict, ex=600)
 

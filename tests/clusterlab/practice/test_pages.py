@@ -125,8 +125,7 @@ def test_the_catalog_filters_by_topic_and_level(client):
     assert NAME not in offered(client, topic="troubleshooting")
 
 
-def test_the_catalog_offers_on_call_instead_of_incidents(client):
-    assert not any(name.startswith("incident") for name in offered(client))
+def test_the_catalog_offers_on_call(client):
     assert 'href="/on-call"' in client.get("/tasks").text
 
 
@@ -175,15 +174,6 @@ def test_the_catalog_shows_history_and_a_drill_until_its_time_runs_out(client, a
     page = text(client.get("/tasks"))
     assert "In progress" not in page
     assert "Best: 4 / 4" in page
-
-
-def test_an_incident_can_be_resumed_and_has_results(client, attempt):
-    incident = find_task("incident-1", 1)
-    running = attempt(PRACTICE, {}, finish=False, task=incident)
-    assert "In progress: Something is broken" in text(client.get("/tasks"))
-    attempts.finish(running)
-    page = results(client, running).text
-    assert "Something is broken" in page and 'value="incident-1"' not in page
 
 
 def test_a_running_exam_closes_the_catalog_and_all_results(client, attempt):

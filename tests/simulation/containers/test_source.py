@@ -9,6 +9,7 @@ from simulation.containers import package_managers
 from simulation.containers.apps import source
 from simulation.containers.apps.protocol import AppRequest
 from simulation.containers.images.profiles import Profile, parse_reference
+from simulation.containers.languages.commands import is_source_program
 from simulation.containers.languages.program import Program
 from simulation.shell.coreutils.exec_context import ExecContext
 
@@ -96,7 +97,7 @@ def an_app(command, files=FILES, installs=INSTALLS, image="python:3.13", **env):
 
 
 def start(app):
-    assert source.is_source_program(app.words)
+    assert is_source_program(app.words)
     return source.SERVER.start(app, None)
 
 
@@ -212,7 +213,7 @@ def test_a_program_that_the_lab_cannot_follow_gets_a_note_instead_of_an_error(ap
     "command", ["python", "python -c 1", "python -m pip list", "npm install", "node -v"]
 )
 def test_other_uses_of_an_interpreter_are_not_source_programs(command):
-    assert not source.is_source_program(command.split())
+    assert not is_source_program(command.split())
 
 
 def test_a_handler_logs_what_it_prints():

@@ -150,9 +150,7 @@ class Planner:
         self.client, self.url = staff_client(self.course), f"{self.course.url}/assignments"
 
     def start(self, day="2090-02-06", **more):
-        self.client.post(
-            f"{self.course.url}/plan/sample", {"start": day, "closes_lessons": "on", **more}
-        )
+        self.client.post(f"{self.course.url}/plan/sample", {"start": day, **more})
         self.course.refresh_from_db()
         return self
 

@@ -15,7 +15,7 @@ from clusterlab.jobs.models import GRADING, INTERACTIVE
 from clusterlab.practice import attempts, limits, task_labs, upkeep
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime import keys
-from clusterlab.runtime.failover import ownership
+from clusterlab.runtime.failover import availability, ownership
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.messaging import mailbox
 from simulation.lab.commands.files import file_version
@@ -44,6 +44,7 @@ def run_jobs(queue: str, until: Callable[[], object] = lambda: False) -> int:
 def host_all_labs() -> None:
     """Leave the traces in Redis of a healthy host that has every lab."""
     ownership.renew_leases([], "host")
+    availability.report_working("host")
     keys.connection().delete(keys.WANTED_LABS)
 
 

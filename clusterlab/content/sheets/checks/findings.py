@@ -14,7 +14,7 @@ from clusterlab.content.sheets.language.lines import Line
 from clusterlab.content.sheets.language.mistakes import suggest
 from clusterlab.content.sheets.language.screens import describe_missing_file
 from clusterlab.runtime.mirror.mirror_store import TerminalCommand
-from simulation.containers import engine
+from simulation.containers.docker_container import engine_of
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, Duration
 from simulation.kube.objects.kinds import key_of
@@ -109,7 +109,7 @@ def _keys_of(lab: Lab, kind: str) -> list[str]:
         return [
             f"{server}/{each.spec.name}"
             for server in world.servers()
-            for each in engine.engine_of(world.machines[server]).containers.values()
+            for each in engine_of(world.machines[server]).containers.values()
         ]
     return [key_of(each) for each in world.store.list(kind)]
 

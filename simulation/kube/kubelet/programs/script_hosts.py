@@ -11,6 +11,7 @@ from simulation.containers.apps import source
 from simulation.containers.behavior import Behavior
 from simulation.containers.images import installed_servers
 from simulation.containers.images.profiles import QUICK_STOP
+from simulation.containers.languages.commands import is_source_program
 from simulation.containers.languages.program import Context
 from simulation.containers.languages.python import is_missing
 from simulation.containers.scripts import programs, python, runner
@@ -230,7 +231,7 @@ class EntrypointHost(ExecHost):
             return self._launch(replace(app_run, server=server), behavior.INSTALLED_SERVER)
         if behavior.is_own_server(self.profile, words):
             return self._launch(app_run, behavior.default_program_behavior(self.profile, words[1:]))
-        if source.is_source_program(words) and self._is_source_visible(app_run):
+        if is_source_program(words) and self._is_source_visible(app_run):
             server_behavior = Behavior(0, self.profile.stops_after, ports=None)
             return self._launch(replace(app_run, server=source.NAME), server_behavior)
         is_known_server = self.profile.exits_after is None and not self.profile.is_assumed

@@ -8,7 +8,6 @@ from clusterlab.authoring.checker import cover_variables
 from clusterlab.content.lessons import registry as lessons
 from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.tasks import proof, registry
-from clusterlab.content.tasks.incident import POINTS, incident_names
 from clusterlab.content.tasks.loader import load_task, read_definition
 from clusterlab.content.tasks.schema import LEVELS, TOPICS
 from clusterlab.content.week import job_proof
@@ -17,7 +16,7 @@ from tests.support.cause_laws import check_causes_in_proofs
 pytestmark = pytest.mark.slow
 
 FOLDERS = registry.task_folders(registry.TASKS_DIR)
-HARM_SAMPLES = ("deploy-an-app", "incident-5")
+HARM_SAMPLES = ("deploy-an-app",)
 each_task = pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
 
 
@@ -69,7 +68,7 @@ def test_a_task_grades_its_solutions_as_stated(folder, monkeypatch):
     "name",
     [
         pytest.param(name, marks=() if name in HARM_SAMPLES else pytest.mark.soak)
-        for name in (*(each.name for each in FOLDERS), *incident_names())
+        for name in (each.name for each in FOLDERS)
     ],
 )
 def test_no_harmful_change_passes(name):
@@ -83,14 +82,6 @@ def test_a_task_grades_its_solutions_as_stated_with_every_value_of_its_variables
         task = load_task(folder, 1, registry.source_of(folder), variables)
         assert variables.items() <= task.variables.items()
         assert list(proof.find_mistakes(task)) == [], variables
-
-
-@pytest.mark.parametrize("name", incident_names())
-def test_an_incident_is_graded_like_any_other_task(name):
-    task = registry.find_task(name, 1)
-
-    assert task.points == POINTS
-    assert list(proof.find_mistakes(task)) == []
 
 
 @pytest.mark.parametrize("name", JOBS)

@@ -20,7 +20,7 @@ from clusterlab.practice.models import Attempt
 from clusterlab.runtime import keys
 from clusterlab.runtime.labs.lifecycle import open_lab
 from tests.support.server import learner as lessons
-from tests.support.server.assignments import Examinee, Planner, form_for, saved_rules
+from tests.support.server.assignments import Examinee, Planner
 from tests.support.server.candidate import Candidate
 from tests.support.server.html_forms import read_forms
 from tests.support.server.lab_sockets import POWER_OFF, connect, messages_of
@@ -67,7 +67,7 @@ def test_lessons_are_closed_until_the_exam_is_submitted():
     assert "Lessons and your other labs are closed" in exam.read(exam.page)
     exam.start()
 
-    for page in (learner.lesson, "/lesson/apply-a-manifest", "/learned", "/incident"):
+    for page in (learner.lesson, "/lesson/apply-a-manifest", "/learned"):
         response = exam.client.get(page)
         assert response.status_code == 409
         assert "Lessons, other tasks" in response.text
@@ -153,32 +153,12 @@ def test_the_form_turns_the_rule_off_and_the_log_says_so():
     exam = Examinee()
     forms = read_forms(exam.staff.get(exam.exam_url).text, exam.exam_url)
     url, data = next((url, data) for url, data in forms if "closes_lessons" in data)
-    assert data["closes_lessons"] == ["", "on"]
+    assert data["closes_lessons"] == ["on"]
 
-    assert exam.staff.post(url, data | {"closes_lessons": [""]}).status_code == 302
+    assert exam.staff.post(url, data | {"closes_lessons": []}).status_code == 302
 
     assert not Assignment.objects.get().closes_lessons
     assert "allowed lessons during" in exam.staff.get(f"{exam.course.url}/log").text
-
-
-def test_a_request_without_the_field_leaves_the_rule_alone():
-    older = {"room_code": "oak", "opens_day": "2030-01-01"}
-
-    assert "closes_lessons" not in saved_rules(form_for(EXAM, **older))
-    assert "closes_lessons" in saved_rules(form_for(EXAM, Examinee().assignment, **older))
-
-
-def test_the_sample_plan_only_closes_lessons_for_a_request_that_asks():
-    page, program = Planner(), Planner()
-    forms = read_forms(page.client.get(page.url).text, page.url)
-    url, data = next((url, data) for url, data in forms if url.endswith("/plan/sample"))
-
-    page.client.post(url, data | {"start": ["2090-02-06"]})
-    program.client.post(f"{program.course.url}/plan/sample", {"start": "2090-02-06"})
-
-    for planner, expected in ((page, True), (program, False)):
-        exams = planner.course.assignments.filter(kind=EXAM)
-        assert [each.closes_lessons for each in exams] == [expected] * 2
 
 
 def test_the_rule_survives_the_plans_grid_and_a_course_copy():

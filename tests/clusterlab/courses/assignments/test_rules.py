@@ -311,5 +311,5 @@ def test_the_form_warns_about_public_solutions_unless_the_site_hides_them(settin
     settings.HIDE_SOLUTIONS = True
 
     assert offer not in staff.get(f"{course.url}/assignments/new").text
-    assert not sees_solution(Candidate()) and not sees_solution(Candidate(task="incident"))
+    assert not sees_solution(Candidate())
     assert challenge_solution() is None

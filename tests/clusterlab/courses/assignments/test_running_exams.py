@@ -20,17 +20,15 @@ from tests.support.server.assignments import OTHER, Examinee
 from tests.support.server.candidate import PORT, SELECTOR, TASK, run_jobs, stay_up
 from tests.support.server.courses import assign
 from tests.support.server.fake_clock import FakeClock
-from tests.support.server.html_forms import read_forms
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 QUESTION = "Change an exam that is in progress?"
 PAST, FUTURE = "2021-01-04", "2090-01-04"
-ASK = {"confirmed_exams": ""}
 
 
 def edit(exam: Examinee, **fields: object) -> Any:
     form = {"kind": EXAM, "tasks": exam.assignment.items, "title": "Homework", "minutes": 30}
-    return exam.staff.post(exam.exam_url, form | fields | ASK)
+    return exam.staff.post(exam.exam_url, form | fields)
 
 
 def confirm(exam: Examinee, question: Any, **button: str) -> Any:
@@ -48,17 +46,17 @@ def reopen(exam: Examinee) -> str:
 def plan(exam: Examinee, **fields: str) -> Any:
     row = {"title": "Homework", "category": EXAM, "points": "10", "opens_at": "", "due_at": ""}
     form = {f"{exam.assignment.pk}-{name}": value for name, value in (row | fields).items()}
-    return exam.staff.post(f"{exam.course.url}/plan", form | ASK)
+    return exam.staff.post(f"{exam.course.url}/plan", form)
 
 
 def remove_extension(exam: Examinee) -> Any:
     url = f"{exam.course.url}/grades/{exam.student.pk}/{exam.assignment.pk}/extension"
-    return exam.staff.post(url, {"remove": ""} | ASK)
+    return exam.staff.post(url, {"remove": ""})
 
 
 def remove_extra_time(exam: Examinee) -> Any:
     url = f"{exam.course.url}/people/{exam.student.pk}/edit"
-    return exam.staff.post(url, {"name": exam.student.name} | ASK)
+    return exam.staff.post(url, {"name": exam.student.name})
 
 
 def stored_rules() -> list[object]:
@@ -96,19 +94,6 @@ def test_an_edit_that_harms_a_running_exam_asks_first(clock: FakeClock, name: st
     assert stored_rules() == before and not exam.course.changes.exists()
     assert confirm(exam, question).status_code == 302
     assert stored_rules() != before
-
-
-def test_every_form_that_can_do_harm_wants_to_be_asked() -> None:
-    exam = Examinee()
-    person = f"{exam.course.url}/people/{exam.student.pk}"
-    for page, action in (
-        (exam.exam_url, exam.exam_url),
-        (f"{exam.course.url}/assignments", f"{exam.course.url}/plan"),
-        (grade_url(exam), f"{grade_url(exam)}/extension"),
-        (person, f"{person}/edit"),
-    ):
-        sent = [data for url, data in read_forms(exam.staff.get(page).text, page) if url == action]
-        assert sent and all(data["confirmed_exams"] == [""] for data in sent)
 
 
 @pytest.mark.parametrize("minutes", [1, "invalid"])

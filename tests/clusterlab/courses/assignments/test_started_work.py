@@ -10,14 +10,13 @@ from tests.support.server.assignments import Learner
 from tests.support.server.courses import assign, enroll, new_course, staff_client
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-ASK = {"confirmed_exams": ""}
 
 
 def move(learner, due_at):
     assignment = learner.assignment
     row = {"title": "Homework", "category": TASKS, "points": "10", "opens_at": "", "due_at": due_at}
     form = {f"{assignment.pk}-{name}": value for name, value in row.items()}
-    response = staff_client(assignment.course).post(f"{assignment.course.url}/plan", form | ASK)
+    response = staff_client(assignment.course).post(f"{assignment.course.url}/plan", form)
     assignment.refresh_from_db()
     return response
 
@@ -66,7 +65,7 @@ def test_a_started_lesson_asks_too_and_cancel_keeps_the_edits(page):
         form |= {"kind": LESSONS, "lessons": lessons, "due_day": "2021-01-05"}
     url = f"{course.url}/{page.format(pk=work.pk)}"
 
-    question = client.post(url, form | ASK).text
+    question = client.post(url, form).text
     assert "2 students have started it." in question and 'name="cancel"' in question
     shown = client.post(url, form | {"cancel": ""})
 
@@ -81,7 +80,7 @@ def test_removing_a_task_asks_first_if_someone_has_a_score_in_it():
     work.submissions.create(student=enroll(course)[0], scores={"fix-a-service": [[1, 0]]})
 
     def keep(names, **answer):
-        form = {"kind": TASKS, "tasks": names, **ASK, **answer}
+        form = {"kind": TASKS, "tasks": names, **answer}
         return client.post(f"{course.url}/assignments/{work.pk}", form)
 
     assert keep(tasks[:2]).status_code == 302

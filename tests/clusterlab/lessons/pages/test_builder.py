@@ -76,17 +76,6 @@ def test_every_file_of_a_lesson_can_be_built(name):
                 assert built & {text, text.partition(" #")[0].rstrip()}
 
 
-def test_a_file_has_a_gap_wherever_the_learner_writes():
-    before = "spec:\n  replicas: 1\n  ports:\n"
-    after = "spec:\n  replicas: 2\n  ports:\n  - name: http\n    port: 80\n"
-    half = before.replace("1", "2")
-
-    [file] = build_pieces([Edit("a.yaml", before, half), Edit("a.yaml", half, after)], {})
-
-    assert file.rows == ["spec:", None, "  ports:", None, ""]
-    assert {"replicas: 2", "- name: http", "port: 80", "replicas: 1"} < {*file.pieces}
-
-
 def test_only_a_task_that_needs_typing_has_pieces():
     assert [each["name"] for each in step_pieces(SERVICE, "write")] == ["page-service.yaml"]
     assert [each["kind"] for each in step_pieces(SERVICE, "home")] == ["command"]

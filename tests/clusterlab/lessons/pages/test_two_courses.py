@@ -12,7 +12,6 @@ from django.test import Client
 from django.utils import timezone
 
 from clusterlab.accounts.models import Person
-from clusterlab.content import incidents
 from clusterlab.content.alerts.registry import list_alerts
 from clusterlab.content.lessons import courses, registry
 from clusterlab.content.lessons.loader import BASICS, REAL_APPS, SCHOOL
@@ -23,7 +22,6 @@ from clusterlab.lessons.pages import home
 from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.practice.models import PRACTICE, Attempt
-from tests.support.server.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -229,21 +227,7 @@ def test_an_early_lesson_assumes_nothing_after_the_one_that_offers_it(
     assert [each.name for each in assumed] == FIRST[: FIRST.index(after) + 1]
 
 
-# --- incidents
-
-
-def kind_at(client: Client, url: str) -> int:
-    return int(re.findall(r"incident-(\d+)-", client.get(url).headers["Location"])[0])
-
-
-def test_an_incident_names_a_lesson_that_exists() -> None:
-    numbers = [int(folder.name[:2]) for folder in incidents.incident_folders()]
-
-    assert incidents.kinds_for(registry.course_lessons()) == numbers
-
-
-def test_an_incident_can_be_picked_by_its_lesson() -> None:
-    assert kind_at(Client(), "/incident?lesson=change-a-configmap") == 11
+# --- On call
 
 
 def test_a_lessons_ending_offers_on_call_if_a_cause_practices_it() -> None:
@@ -251,23 +235,6 @@ def test_a_lessons_ending_offers_on_call_if_a_cause_practices_it() -> None:
 
     assert serialized(lesson)["offer"]["href"] == f"/on-call?lesson={lesson}"
     assert serialized("container-or-virtual-machine")["offer"] is None
-
-
-def test_a_random_incident_waits_for_its_lesson() -> None:
-    learner = Learner()
-    learner.begin()
-    person = Run.objects.get().person
-    Run.objects.bulk_create(
-        Run(person=person, lesson=f"incident-{folder.name[:2].lstrip('0')}-1")
-        for folder in incidents.incident_folders()
-        if not folder.name.startswith("11-")
-    )
-
-    before = kind_at(learner.client, "/incident")
-    record(person, ["change-a-configmap"])
-
-    assert before != 11
-    assert kind_at(learner.client, "/incident") == 11
 
 
 # --- a school's lesson with the name of a built-in one
