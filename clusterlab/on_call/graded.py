@@ -10,6 +10,7 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.translation import gettext
 
+from clusterlab import clock
 from clusterlab.content.alerts.as_task import grade_verdicts
 from clusterlab.content.alerts.judge import judge
 from clusterlab.content.alerts.opening import open_case
@@ -110,7 +111,7 @@ def apply(row: AttemptTask, investigation: Investigation, action: actions.Action
     if is_answering:
         # An earlier grade doesn't have the answer, even if the lab hasn't changed since.
         row.graded_seq = None
-        grading.request_grade(row)
+        grading.request_grade(row, worked_at=clock.time())
         if row.attempt.mode != EXAM:
             attempts.finish(row.attempt)
 

@@ -17,7 +17,15 @@ from clusterlab.accounts.rate_limits import TOO_MANY, try_consume, try_consume_a
 from clusterlab.labs.limits import ID_LENGTH_MAX
 from clusterlab.labs.threads import serialize_writes
 from clusterlab.lessons import solutions
-from clusterlab.practice import attempts, check_limit, coursework, grading, limits, task_labs
+from clusterlab.practice import (
+    attempts,
+    check_limit,
+    coursework,
+    grading,
+    limits,
+    snapshots,
+    task_labs,
+)
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
 from clusterlab.runtime.failover.ownership import has_capacity
 from clusterlab.runtime.messaging import mailbox
@@ -110,7 +118,7 @@ def _apply(request: HttpRequest, attempt: Attempt, number: int, action: Action) 
         if row.is_alert and action.do not in ("flag", "submit"):
             raise Refusal(gettext("This isn’t available in an assigned alert."), 403)
         if action.do in ("check", "reset", "submit"):
-            protect_on_time_work(row)
+            protect_on_time_work(row, only_grades=action.do != "reset")
         if action.do == "submit":
             attempts.finish(attempt)
         elif attempt.finished_at:
@@ -135,12 +143,25 @@ def _open_hint(row: AttemptTask) -> None:
         row.save(update_fields=("hints",))
 
 
-def protect_on_time_work(row: AttemptTask) -> None:
-    """Refuse to replace a waiting request for a grade with one that would be late."""
+def protect_on_time_work(row: AttemptTask, only_grades: bool = False) -> None:
+    """After the due date, refuse to replace on-time work that hasn't been graded yet.
+
+    An action that `only_grades` replaces nothing, unless the lab has had a late command.
+    """
     assigned = coursework.hooks.find(row.attempt) if row.attempt.mode == PRACTICE else None
-    if assigned and row.is_held and assigned.is_past_due():
-        grading.release_grade(row)
-    if assigned and assigned.is_awaiting_on_time_grade(row):
+    if assigned is None or row.link is None or row.attempt.finished_at:
+        return
+    deadline = assigned.deadline()
+    if only_grades:
+        is_late = snapshots.last_sent_at(snapshots.take_cutoff(row.link.lab_id)) > deadline
+    else:
+        is_late = clock.time() > deadline
+    if not is_late:
+        return
+    if row.is_held or row.grade_at is None:
+        # A refusal rolls this request back, and the periodic job then makes it.
+        grading.grade_on_time_work(row, deadline)
+    if row.grade_at is not None and (row.requested_at or 0) <= deadline:
         message = gettext(
             "The work that you did before the due date is still being checked. Try again in a moment."
         )

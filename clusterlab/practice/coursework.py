@@ -55,11 +55,8 @@ class Assigned(Protocol):
     def describe_attempts(self, name: str) -> str:
         """Return a sentence about the attempts that are left at a task, or "" if there's no limit."""
 
-    def is_past_due(self) -> bool:
-        """Return whether the student's own due date has passed."""
-
-    def is_awaiting_on_time_grade(self, row: AttemptTask) -> bool:
-        """Return whether the due date has passed while a task was waiting for its grade."""
+    def deadline(self) -> float:
+        """Return the Unix time of the student's own due date, or infinity if there is none."""
 
     def scale_exam_score(self, rows: list[AttemptTask]) -> tuple[str, str]:
         """Return an exam's points and the points possible, on the gradebook's scale."""

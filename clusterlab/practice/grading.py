@@ -33,34 +33,52 @@ def request_grade(
     even_if_unchanged: bool = False,
     is_awaited: bool = True,
     is_held: bool = False,
+    worked_at: float | None = None,
 ) -> bool:
     """Queue a task's current state for grading if it has changed, and return whether it was queued.
 
-    The attempt must be locked.
+    The work counts from its last command, unless `worked_at` gives another Unix time. The attempt must be locked.
     """
     if row.link is None:
         return False
     cutoff = snapshots.take_cutoff(row.link.lab_id)
-    seq = cutoff.seq + len(cutoff.waiting)
+    seq = cutoff.command_count
     is_unchanged = seq == row.graded_seq and cutoff.lab == row.lab_id and is_held == row.is_held
     if is_unchanged and row.status == PENDING:
         return False
     if is_unchanged and not even_if_unchanged and not _has_waited(row, cutoff):
         return False
+    _queue(row, cutoff, worked_at or snapshots.last_sent_at(cutoff), is_awaited, is_held)
+    return True
+
+
+def grade_on_time_work(row: AttemptTask, deadline: float, is_held: bool = False) -> None:
+    """Queue the work that was sent by a Unix time, unless its grade has been requested. The attempt must be locked."""
+    if row.link is not None:
+        cutoff = snapshots.cut_back(snapshots.take_cutoff(row.link.lab_id), deadline)
+        if cutoff.command_count > (row.graded_seq or 0):
+            _queue(row, cutoff, snapshots.last_sent_at(cutoff), False, is_held)
+            row.refresh_from_db()
+    if row.is_held and not is_held:
+        release_grade(row)
+
+
+def _queue(
+    row: AttemptTask, cutoff: snapshots.Cutoff, worked_at: float, is_awaited: bool, is_held: bool
+) -> None:
     AttemptTask.objects.filter(pk=row.pk).update(
         status=PENDING,
         is_held=is_held,
         points=None,
         revision=F("revision") + 1,
-        requested_at=clock.time(),
-        graded_seq=seq,
+        requested_at=worked_at,
+        graded_seq=cutoff.command_count,
         cutoff=msgspec.msgpack.encode(cutoff),
         grade_at=clock.time(),
         tries=0,
     )
     queued = AttemptTask.objects.select_related("attempt").get(pk=row.pk)
     _enqueue(queued, is_awaited and queued.attempt.mode == PRACTICE)
-    return True
 
 
 def release_grade(row: AttemptTask) -> None:
@@ -74,6 +92,16 @@ def _has_waited(row: AttemptTask, cutoff: snapshots.Cutoff) -> bool:
     """Return whether the learner has watched the lab run since its last grade. Waiting can solve a task too."""
     older = SavedWork.objects.filter(task=row, final_at__lte=cutoff.at - MINUTE)
     return row.number == row.attempt.position and older.exists()
+
+
+def requeue(row: AttemptTask) -> None:
+    """Start a waiting task's grade over, because its checks have changed. The attempt must be locked."""
+    if (
+        AttemptTask.objects.filter(pk=row.pk)
+        .exclude(grade_at=None)
+        .update(revision=F("revision") + 1)
+    ):
+        _enqueue(AttemptTask.objects.get(pk=row.pk))
 
 
 def _enqueue(row: AttemptTask, is_awaited: bool = False) -> None:

@@ -135,7 +135,7 @@ class AttemptTask(models.Model):
     revision = models.IntegerField(default=0)
     """Counts the requests for a grade. A worker only saves its result if this hasn't changed."""
     requested_at = models.FloatField(null=True)
-    """The Unix time of the latest request."""
+    """The Unix time of the work that the latest request covers."""
     graded_seq = models.IntegerField(null=True)
     """How many commands the latest request covers."""
     cutoff = models.BinaryField(null=True)

@@ -1,9 +1,11 @@
 """Rebuilds a lab as the learner left it, from its checkpoints and journal. This doesn't need the lab's host."""
 
+from datetime import UTC, datetime
 from typing import Any
 
 import msgspec
 
+from clusterlab import clock
 from clusterlab.practice.models import SavedWork
 from clusterlab.runtime import keys
 from clusterlab.runtime.messaging import mailbox
@@ -30,6 +32,11 @@ class Cutoff(msgspec.Struct):
     waiting: list[mailbox.Message]
     """Commands that were sent in time, but were still in the lab's inbox."""
 
+    @property
+    def command_count(self) -> int:
+        """How many commands it covers."""
+        return self.seq + len(self.waiting)
+
 
 def take_cutoff(lab_id: str) -> Cutoff:
     """Return a cutoff at the present moment."""
@@ -41,6 +48,29 @@ def take_cutoff(lab_id: str) -> Cutoff:
     for id in journaled.values_list("command_id", flat=True):
         del waiting[id]
     return Cutoff(lab_id, seq, max(reached, seen_at), list(waiting.values()))
+
+
+def cut_back(cutoff: Cutoff, deadline: float) -> Cutoff:
+    """Return a cutoff without the commands that were sent after a Unix time, or at an unknown time.
+
+    The lab runs on until the first of them, so whatever was started in time can finish.
+    """
+    if clock.time() <= deadline:
+        return cutoff
+    entries = JournalEntry.objects.filter(lab=cutoff.lab, seq__lte=cutoff.seq)
+    on_time = entries.filter(sent_at__lte=datetime.fromtimestamp(deadline, UTC))
+    seq = on_time.values_list("seq", flat=True).last() or 0
+    waiting = [each for each in cutoff.waiting if each.sent_at and each.sent_at <= deadline]
+    if seq == cutoff.seq or waiting:
+        return Cutoff(cutoff.lab, cutoff.seq, cutoff.at, waiting)
+    return Cutoff(cutoff.lab, seq, entries.filter(seq__gt=seq).values_list("at", flat=True)[0], [])
+
+
+def last_sent_at(cutoff: Cutoff) -> float:
+    """Return the Unix time of a cutoff's last command, or the present if that isn't known."""
+    if cutoff.waiting:
+        return cutoff.waiting[-1].sent_at or clock.time()
+    return archive.find_sent_at(cutoff.lab, cutoff.seq) or clock.time()
 
 
 @unlocked

@@ -94,6 +94,8 @@ class JournalEntry(models.Model):
     actor = models.CharField(max_length=64)
     """The sender, as `link:` followed by a hash of the link's secret. Old journals may have a role instead."""
     command = models.JSONField()
+    sent_at = models.DateTimeField(null=True)
+    """When the site received the command, which decides whether work was on time. Old journals don't say."""
 
     class Meta:
         """Sequence numbers and command IDs are unique within a lab."""

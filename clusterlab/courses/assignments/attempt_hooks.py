@@ -1,5 +1,7 @@
 """Tells the practice app which attempts are assigned, and what their pages should say."""
 
+import math
+
 from django.http import HttpRequest
 from django.utils.translation import gettext
 
@@ -78,14 +80,10 @@ class AssignedWork:
         due_at = assigned_work.due_date(self.student, self.assignment)
         return self.assignment.kind == TASKS and scoring.accepts_work(self.assignment, due_at)
 
-    def is_past_due(self) -> bool:
-        """Return whether the student's own due date has passed."""
-        return clock.time() > self._deadline()
-
-    def is_awaiting_on_time_grade(self, row: AttemptTask) -> bool:
-        """Return whether the due date has passed while a task was waiting for its grade."""
-        is_waiting = row.grade_at is not None
-        return is_waiting and (row.requested_at or 0) <= self._deadline() < clock.time()
+    def deadline(self) -> float:
+        """Return the Unix time of the student's own due date, or infinity if there is none."""
+        due_at = assigned_work.due_date(self.student, self.assignment)
+        return due_at.timestamp() if due_at else math.inf
 
     def scale_exam_score(self, rows: list[AttemptTask]) -> tuple[str, str]:
         """Return an exam's points and the points possible, before any late penalty or override."""
@@ -104,7 +102,7 @@ class AssignedWork:
         assignment, scores = self.assignment, self.submission.scores.get(row.name)
         if row.name not in assignment.items:
             return gettext("This task is no longer part of the assignment.")
-        is_late = self.is_past_due()
+        is_late = clock.time() > self.deadline()
         if is_late and not assignment.accepts_late:
             return gettext("The due date has passed, so new checks don’t change your grade.")
         if scores:
@@ -132,10 +130,6 @@ class AssignedWork:
                 + gettext("Points earned after the due date are reduced by %(penalty)s.") % penalty
             )
         return str(text)
-
-    def _deadline(self) -> float:
-        due_at = assigned_work.due_date(self.student, self.assignment)
-        return due_at.timestamp() if due_at else float("inf")
 
 
 def _find(attempt: Attempt) -> AssignedWork | None:

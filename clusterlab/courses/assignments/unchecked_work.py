@@ -1,21 +1,20 @@
 """A periodic job that grades homework that a student did but never checked, such as with their own kubectl.
 
-A lab's journal doesn't record the time of day, so on-time work can't be told from late work afterward. The job
-therefore requests the grade soon after the work, before the due date arrives.
+A lab's journal says when each command was sent, so the grade covers the on-time work however late the job runs.
 """
-
-from collections.abc import Callable
-from datetime import datetime
 
 from celery import shared_task
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.db.models.functions import Coalesce
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce, Greatest
 
+from clusterlab import clock
 from clusterlab.courses import dates, limits
-from clusterlab.courses.models import TASKS, Adjustment, Assignment
+from clusterlab.courses.assignments.attempt_hooks import AssignedWork
+from clusterlab.courses.models import TASKS, Adjustment
 from clusterlab.practice import grading
-from clusterlab.practice.models import IS_ALERT, PENDING, Attempt, AttemptTask
+from clusterlab.practice.models import FAILED, IS_ALERT, Attempt, AttemptTask
+from clusterlab.runtime.models import JournalEntry
 from clusterlab.transactions import restartable
 
 SUBMISSION = "attempt__assigned__submission"
@@ -24,46 +23,41 @@ ASSIGNMENT = f"{SUBMISSION}__assignment"
 
 @shared_task(name="courses.grade_unchecked_work", ignore_result=True)
 def grade_unchecked_work() -> None:
-    """Request a grade for each lab that has changed since its last one, and release the held grades that are due."""
-    now = dates.now()
-    extended = Adjustment.objects.filter(due_at__gte=now).values("assignment")
-    current = Assignment.objects.filter(Q(due_at__gte=now) | Q(due_at=None) | Q(pk__in=extended))
-    changed = AttemptTask.objects.exclude(status=PENDING).filter(
-        attempt__assigned__submission__assignment__in=current.filter(kind=TASKS),
-        attempt__finished_at=None,
-        link__lab__head__gt=Coalesce("graded_seq", 0),
-    )
-    # An alert has no checks, and a grade that its student could see would be a forecast.
-    has_no_limit, is_not_due = Q(**{f"{ASSIGNMENT}__checks_max": 0}) & ~IS_ALERT, _is_not_due(now)
-    held = AttemptTask.objects.filter(is_held=True)
-    _for_each(held.filter(has_no_limit | ~is_not_due), grading.release_grade)
-    # A held grade mustn't replace a check that is being retried, because the student has paid for that one.
-    _for_each(changed.filter(has_no_limit | (is_not_due & Q(grade_at=None))), _request_grade)
-
-
-def _is_not_due(now: datetime) -> Q:
-    """Select the tasks whose student still has time."""
+    """Request a grade for each lab with on-time work since its last one, and release the held grades that are due."""
     extension = Adjustment.objects.filter(
-        student=OuterRef(f"{SUBMISSION}__student"), assignment=OuterRef(ASSIGNMENT), due_at__gte=now
+        student=OuterRef(f"{SUBMISSION}__student"), assignment=OuterRef(ASSIGNMENT)
     )
-    undue = Assignment.objects.filter(Q(due_at__gte=now) | Q(due_at=None))
-    return Q(**{f"{ASSIGNMENT}__in": undue}) | Q(Exists(extension))
-
-
-def _for_each(rows: QuerySet[AttemptTask], act: Callable[[AttemptTask], None]) -> None:
-    urgent = rows.order_by(f"{ASSIGNMENT}__due_at")
-    for attempt in list(urgent.values_list("attempt", flat=True)[: limits.UNCHECKED_AT_ONCE_MAX]):
-        _act_on(rows, attempt, act)
+    homework = AttemptTask.objects.filter(
+        attempt__finished_at=None, **{f"{ASSIGNMENT}__kind": TASKS}
+    ).alias(
+        due_at=F(f"{ASSIGNMENT}__due_at"),
+        extended_to=Coalesce(Subquery(extension.values("due_at")), "due_at"),
+        deadline=Greatest("due_at", "extended_to"),
+    )
+    ungraded = JournalEntry.objects.filter(
+        lab=OuterRef("link__lab"), seq__gt=Coalesce(OuterRef("graded_seq"), 0)
+    )
+    is_open = Q(due_at=None) | Q(deadline__gte=dates.now())
+    has_work = Q(link__lab__head__gt=Coalesce("graded_seq", 0)) & (
+        is_open | Exists(ungraded.filter(sent_at__lte=OuterRef("deadline")))
+    )
+    is_due = Q(due_at__isnull=False, deadline__lt=dates.now())
+    has_no_limit = Q(**{f"{ASSIGNMENT}__checks_max": 0}) & ~IS_ALERT
+    # A waiting check may be the student's best result. One that is being retried is only replaced if it was free.
+    is_idle = Q(grade_at=None) | (Q(status=FAILED) & has_no_limit)
+    rows = homework.filter((has_work & is_idle) | (Q(is_held=True) & (has_no_limit | is_due)))
+    urgent = rows.order_by("due_at").values_list("attempt", flat=True)
+    for attempt in list(urgent[: limits.UNCHECKED_AT_ONCE_MAX]):
+        _grade(rows, attempt)
 
 
 @restartable
 @transaction.atomic
-def _act_on(rows: QuerySet[AttemptTask], attempt: str, act: Callable[[AttemptTask], None]) -> None:
+def _grade(rows: QuerySet[AttemptTask], attempt: str) -> None:
     Attempt.objects.select_for_update().filter(pk=attempt).first()
     if row := rows.filter(attempt=attempt).first():
-        act(row)
-
-
-def _request_grade(row: AttemptTask) -> None:
-    is_limited = row.is_alert or row.attempt.assigned.submission.assignment.checks_max > 0
-    grading.request_grade(row, is_awaited=False, is_held=is_limited)
+        assigned = AssignedWork(row.attempt.assigned)
+        deadline = assigned.deadline()
+        # An alert has no checks, and a grade that its student could see would be a forecast.
+        is_limited = row.is_alert or assigned.checks_max > 0
+        grading.grade_on_time_work(row, deadline, is_held=is_limited and clock.time() <= deadline)

@@ -40,6 +40,8 @@ from clusterlab.lessons.runs import (
     task_outcomes,
 )
 from clusterlab.runtime.labs import forks, recordings
+from clusterlab.runtime.models import Pin
+from clusterlab.runtime.storage import archive
 from clusterlab.transactions import restartable
 from simulation.lab.lab import Lab
 from simulation.scenarios.recording import Recording
@@ -146,6 +148,9 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
     written = {name: text for name, text in files.items() if text != given.get(name)}
     lab, pin = challenge.get_attempt(run).tested
     is_unchanged = not run_labs.has_changed_since(run, pin if lab == tested[0] else step.id)
+    # The pass counts from the work, so a test that starts or ends after a due date doesn't make it late.
+    seq = Pin.objects.values_list("seq", flat=True).filter(lab=tested[0], name=tested[1]).first()
+    worked_at = archive.find_sent_at(tested[0], seq or 0)
 
     def apply(run: Run) -> None:
         challenge.update(
@@ -167,7 +172,7 @@ def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
             if not run.until:
                 progress.mark_done(run)
             outcome = task_outcomes.record_challenge(
-                run, step, attempt.saw_solution, attempt.hints > 0 or attempt.used_pieces
+                run, step, attempt.saw_solution, attempt.hints > 0 or attempt.used_pieces, worked_at
             )
             challenge.update(run, outcome=outcome)
 

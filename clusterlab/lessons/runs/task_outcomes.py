@@ -25,12 +25,14 @@ def record(run: Run, step: Step, used_solution: bool) -> None:
     merge(run, {step.id: [_outcome(run, step, used_solution), clock.time()]})
 
 
-def record_challenge(run: Run, step: Step, used_solution: bool, used_hints: bool) -> str:
-    """Record that a challenge was just passed, and return how."""
+def record_challenge(
+    run: Run, step: Step, used_solution: bool, used_hints: bool, worked_at: float | None = None
+) -> str:
+    """Record that a challenge was passed, and return how. `worked_at` is the Unix time of its last command."""
     outcome = _outcome(run, step, used_solution)
     is_unaided = outcome == SOLVED and not used_hints and REVEALED not in run.task_outcomes
     keys = [CHALLENGE, UNAIDED_CHALLENGE] if is_unaided else [CHALLENGE]
-    merge(run, dict.fromkeys(keys, (outcome, clock.time())))
+    merge(run, dict.fromkeys(keys, (outcome, worked_at or clock.time())))
     return UNAIDED if is_unaided else outcome
 
 

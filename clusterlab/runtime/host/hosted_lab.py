@@ -140,7 +140,14 @@ class HostedLab(Playback):
                 self.refusals.append(refuse_message(message, Reason("message-malformed")))
             else:
                 rows[message.id] = PendingEntry(
-                    self.id, self.epoch, now, message.id, message.actor, body, self.seq
+                    self.id,
+                    self.epoch,
+                    now,
+                    message.id,
+                    message.actor,
+                    body,
+                    self.seq,
+                    message.sent_at,
                 )
         return list(rows.values())
 

@@ -21,6 +21,8 @@ class Message(msgspec.Struct):
     socket: str = ""
     """The socket that the answer goes to; empty means all viewers."""
     body: dict[str, Any] = {}
+    sent_at: float | None = None
+    """The Unix time at which a command entered the inbox."""
 
 
 def build_refusal(id: str, reason: Reason) -> dict[str, Any]:
@@ -58,7 +60,9 @@ def post(lab: str, message: Message, room: int = 0) -> None:
     client = keys.connection()
     pipe = client.pipeline(transaction=False)
     bounds = str(room or limits.INBOX_MAX), str(limits.FORGET_S), str(limits.INBOX_BYTES_MAX)
-    sent_at = str(clock.time()) if message.kind == "command" else ""
+    if message.kind == "command":
+        message = msgspec.structs.replace(message, sent_at=clock.time())
+    sent_at = str(message.sent_at or "")
     names = keys.inbox(lab), keys.deadline(lab)
     pipe.eval(_POST, len(names), *names, _ENCODER.encode(message), *bounds, sent_at)
     pipe.get(keys.lease(lab))

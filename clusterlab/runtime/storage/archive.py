@@ -9,12 +9,14 @@ current engine's rules.
 import logging
 import math
 from collections.abc import Iterable
+from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
 import msgspec
 from django.db import DataError, IntegrityError, transaction
 from django.db.models import F, QuerySet
 
+from clusterlab import clock
 from clusterlab.runtime import jobs, keys, limits, models
 from clusterlab.runtime.failover import crashes
 from clusterlab.runtime.storage import checkpoint_retention
@@ -44,6 +46,8 @@ class PendingEntry(msgspec.Struct):
     command: dict[str, Any]
     taken: int = -1
     """The sequence number of the last entry that the lab has applied, or -1 to skip that check."""
+    sent_at: float | None = None
+    """The Unix time at which the command entered the inbox. One that the host issued counts from its entry."""
 
 
 Batch = dict[tuple[str, int], dict[str, PendingEntry]]
@@ -163,7 +167,15 @@ def _entry(row: PendingEntry, seq: int) -> models.JournalEntry:
         command_id=row.id,
         actor=row.actor,
         command=row.command,
+        sent_at=datetime.fromtimestamp(row.sent_at or clock.time(), UTC),
     )
+
+
+def find_sent_at(lab: str, seq: int) -> float | None:
+    """Return the Unix time at which a journal entry's command was sent, if there's a record of it."""
+    entries = models.JournalEntry.objects.filter(lab_id=lab, seq=seq)
+    sent_at = entries.values_list("sent_at", flat=True).first()
+    return sent_at.timestamp() if sent_at else None
 
 
 def _find_existing(labs: list[str], ids: Iterable[str]) -> dict[tuple[str, str], int]:

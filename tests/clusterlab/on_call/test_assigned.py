@@ -129,6 +129,20 @@ def test_work_without_an_answer_counts_at_the_due_date(homework, clock):
     assert homework.grade.points == 6
 
 
+def test_a_repair_counts_however_late_it_is_graded_and_a_late_answer_does_not(homework, clock):
+    homework.assignment.accepts_late = False
+    homework.assignment.save()
+    student = Assignee(homework.client, homework.page).enter(REPAIR)
+    clock.advance(2 * DAY_S)
+
+    student.act("answer", 409, object=RIGHT[0], fault=RIGHT[1])
+    grade_unchecked_work()
+    finish_jobs()
+    student.hand_in(*RIGHT)
+
+    assert homework.grade.points == 6
+
+
 def test_staff_see_the_review_and_insights_groups_wrong_diagnoses(homework):
     course = homework.student.course
     for client in (homework.client, enroll(course, "Sam")[1]):

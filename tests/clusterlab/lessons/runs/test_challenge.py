@@ -9,6 +9,7 @@ import pytest
 from django.apps import apps
 from msgspec.structs import replace
 
+from clusterlab import clock as server_clock
 from clusterlab.content import limits as content_limits
 from clusterlab.content.challenges.loader import load_challenge
 from clusterlab.content.lessons import registry
@@ -18,7 +19,7 @@ from clusterlab.jobs.kinds import AGAIN
 from clusterlab.jobs.models import WORKER_LOST, Job
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import challenge, jobs
+from clusterlab.lessons.runs import challenge, jobs, task_outcomes
 from clusterlab.runtime import keys
 from clusterlab.runtime import limits as runtime_limits
 from clusterlab.runtime.models import Lab
@@ -37,10 +38,14 @@ def learner(monkeypatch) -> Learner:
     return learner
 
 
-def solve(learner: Learner) -> None:
+def type_solution(learner: Learner) -> None:
     for line in challenge.get_task(Run.objects.get(), all_lessons()[LESSON]).definition.solution:
         learner.type(line)
         learner.serve(seconds=1)
+
+
+def solve(learner: Learner) -> None:
+    type_solution(learner)
     learner.act("test")
 
 
@@ -66,6 +71,16 @@ def test_only_a_passed_challenge_leads_to_the_ending_and_the_optional_part(learn
     learner.act("optional")
     assert learner.state["at"] == "other/predict"
     assert Run.objects.get().done_at is not None
+
+
+def test_a_pass_counts_from_its_last_command_however_late_it_is_tested(clock, learner):
+    type_solution(learner)
+    due_at = server_clock.time() + 3
+    clock.advance(10)
+
+    learner.act("test")
+
+    assert task_outcomes.passed_at(Run.objects.get()) < due_at
 
 
 def test_an_unhealthy_app_withholds_the_pass_and_can_be_watched(learner):
