@@ -64,8 +64,9 @@ def send_again(request: HttpRequest, staff: Staff) -> HttpResponse:
 @for_instructors
 @require_POST
 def send_all_again(request: HttpRequest, staff: Staff) -> HttpResponse:
-    """Queue every score, including those that the LMS has already accepted."""
+    """Queue every score, including those that the LMS has already accepted, and any zeros that were held back."""
     context = get_object_or_404(Context, course=staff.course)
+    Context.objects.filter(pk=context.pk).update(zeros_from=None)
     score_queue.resend(Score.objects.filter(link__context=context))
     return _send_soon(request, context)
 

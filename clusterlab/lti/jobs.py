@@ -11,7 +11,7 @@ from clusterlab import clock
 from clusterlab.jobs import lease
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import GRADING
-from clusterlab.lti import columns, limits, roster, score_sender
+from clusterlab.lti import columns, limits, roster, score_queue, score_sender
 from clusterlab.lti.models import Platform
 from clusterlab.lti.reasons import Failure
 
@@ -19,6 +19,7 @@ from clusterlab.lti.reasons import Failure
 @job("lti.work", GRADING, is_needed=lambda: Platform.objects.exists())
 def work() -> None:
     """Do whatever is due. Celery beat queues this every few seconds, unless it's already queued."""
+    score_queue.enqueue_overdue()
     until = clock.time() + limits.JOB_S
     while clock.time() < until and _take_turn():
         lease.check()

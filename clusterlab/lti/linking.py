@@ -20,6 +20,7 @@ from clusterlab.lti import (
     roster,
     score_queue,
     staff_roles,
+    time_zone,
 )
 from clusterlab.lti.models import Context, Link, Member, Platform
 from clusterlab.lti.reasons import Failure
@@ -99,12 +100,13 @@ def _context(platform: Platform, launch: claims.Launch, place: claims.Place) -> 
     Platform.objects.filter(pk=platform.pk).update(launched_at=dates.now())
     context = platform.contexts.select_for_update().filter(context_id=place.id).first()
     title = claims.printable(place.title or place.label, course_limits.TITLE_CHARACTERS_MAX)
+    zone = claims.text_in(launch.custom, "timezone")
     if context is None:
-        zone = claims.text_in(launch.custom, "timezone")
         course = creation.create_course(None, title or place.id, zone)
         # Students who used the join link would be unknown to the LMS.
         Course.objects.filter(pk=course.pk).update(is_open=False, needs_class_code=True)
         context = Context(platform=platform, context_id=place.id, course=course)
+        context.needs_time_zone = True
     elif title and title != context.title:
         Course.objects.filter(pk=context.course_id, title=context.title).update(title=title)
     context.title = title or context.title
@@ -113,6 +115,7 @@ def _context(platform: Platform, launch: claims.Launch, place: claims.Place) -> 
     context.roster_url = roster_url or context.roster_url
     context.lineitems_url = lineitems_url or context.lineitems_url
     context.save()
+    time_zone.adopt(context, zone)
     # A course that students still use must not expire, even if its staff only look at the LMS.
     Course.objects.filter(pk=context.course_id).update(active_at=dates.now())
     return context

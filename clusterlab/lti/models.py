@@ -115,6 +115,10 @@ class Context(models.Model):
     synced_at = models.DateTimeField(null=True)
     sync_error = models.CharField(max_length=30, default="")
     sync_detail = models.TextField(default="")
+    zeros_from = models.DateTimeField(null=True)
+    """Work that was due before this gets no zero, because its instructor may have graded it in the LMS."""
+    needs_time_zone = models.BooleanField(default=False, db_default=False)
+    """Nobody has chosen the course's time zone, so it takes that of an instructor's browser (time_zone.py)."""
 
     class Meta:
         """An LMS course is linked once, whichever deployment launches it."""
@@ -180,6 +184,8 @@ class Link(models.Model):
     lookup_tries = models.IntegerField(default=0, db_default=0)
     is_retired = models.BooleanField(default=False, db_default=False)
     """The activity has other content now, or its column was deleted. Its copies still need the key."""
+    overdue_queued_at = models.DateTimeField(default=dates.now)
+    """Its scores have been queued for every due date before this."""
 
     class Meta:
         """An activity is linked once."""

@@ -23,6 +23,7 @@ from clusterlab.lti import (
     protocol,
     score_queue,
     tickets,
+    time_zone,
 )
 from clusterlab.lti.models import Context, Link
 from clusterlab.lti.reasons import Failure
@@ -49,13 +50,19 @@ def start(
         "key": new_secret(),
     }
     ticket = tickets.issue(tickets.PICK, pick, limits.PICKER_S)
-    return _page(request, arrival.context, ticket, AssignmentForm(course=arrival.context.course))
+    return _page(request, arrival.context, ticket, asks_zone=arrival.context.needs_time_zone)
 
 
 def _page(
-    request: HttpRequest, context: Context, ticket: str, form: AssignmentForm
+    request: HttpRequest,
+    context: Context,
+    ticket: str,
+    form: AssignmentForm | None = None,
+    asks_zone: bool = False,
 ) -> HttpResponse:
-    shown = {"ticket": ticket, "form": form, "course": context.course}
+    if form is None:
+        form = AssignmentForm(course=context.course)
+    shown = {"ticket": ticket, "form": form, "course": context.course, "asks_zone": asks_zone}
     status = 400 if form.errors else 200
     return frames.render_framed(request, context.platform, "picker.html", shown, status)
 
@@ -69,6 +76,10 @@ def pick(request: HttpRequest) -> HttpResponse:
     context = Context.objects.filter(pk=data.get("context"), course__deleted_at=None).first()
     if context is None:
         return frames.refuse(request, None, Failure("ticket"))
+    if "time_zone" in request.POST:
+        # The page sends this by itself, so that the form names the zone that its dates will be in.
+        time_zone.adopt(context, request.POST["time_zone"])
+        return _page(request, context, ticket)
     form = AssignmentForm(request.POST, course=context.course)
     existing = request.POST.get("existing")
     if existing is None and not form.is_valid():

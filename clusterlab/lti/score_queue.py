@@ -6,11 +6,13 @@ grade. Queueing too much is harmless, because a score that the LMS already has i
 
 from typing import Any
 
-from django.db.models import F, QuerySet
+from django.db import transaction
+from django.db.models import F, Q, QuerySet
 from django.db.models.signals import post_delete, post_save
 from django.dispatch import receiver
 
 from clusterlab import clock
+from clusterlab.courses import dates
 from clusterlab.courses.models import Adjustment, Assignment, LessonRecord, Submission
 from clusterlab.lti import limits
 from clusterlab.lti.models import Context, Link, Member, Score
@@ -27,6 +29,18 @@ def resend(scores: QuerySet[Score]) -> None:
     enqueue(scores)
 
 
+def enqueue_overdue() -> None:
+    """Queue the scores of each link for which a due date has passed. That changes grades without saving anything."""
+    now = dates.now()
+    passed = Q()
+    for due_at in ("assignment__due_at", "assignment__adjustments__due_at"):
+        passed |= Q(**{f"{due_at}__gte": F("overdue_queued_at"), f"{due_at}__lt": now})
+    for link in set(Link.objects.filter(passed).values_list("pk", flat=True)):
+        with transaction.atomic():
+            Link.objects.filter(pk=link).update(overdue_queued_at=now)
+            enqueue(Score.objects.filter(link=link))
+
+
 def backoff_s(tries: int) -> int:
     """Return how long to wait after a failure, given the number of earlier tries."""
     return min(limits.RETRY_FIRST_S << min(tries, 20), limits.RETRY_S_MAX)
@@ -40,12 +54,13 @@ def add_link(link: Link) -> None:
 
 
 def add_member(member: Member) -> None:
-    """Give a student their Score rows, and queue them if the student has done any work."""
+    """Give a student their Score rows, and queue them if the student has done or missed any work."""
     links = member.context.links.exclude(scores__member=member).values_list("pk", flat=True)
     _create([Score(link_id=pk, member=member) for pk in links])
     student = member.student
     work = (student.submissions, student.lesson_records, student.adjustments)
-    if any(each.exists() for each in work):
+    overdue = member.scores.filter(link__assignment__due_at__lt=dates.now())
+    if any(each.exists() for each in (*work, overdue)):
         # An LMS may delete the grades of a student who leaves.
         resend(member.scores.all())
 

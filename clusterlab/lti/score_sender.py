@@ -20,6 +20,7 @@ from clusterlab.lti.score_queue import backoff_s
 
 NO_SCORE = {"activityProgress": "Initialized", "gradingProgress": "NotReady"}
 """Clears the score that the LMS has."""
+PROGRESS = {scoring.DONE: "Completed", scoring.MISSING: "Initialized"}
 
 
 def claim() -> Score | None:
@@ -98,15 +99,21 @@ def _message(score: Score, grade: scoring.Grade) -> dict[str, Any] | None:
         # The LMS would keep showing an earlier zero while the work is being graded.
         return NO_SCORE if score.sent.get("scoreGiven") == 0 else None
     is_done = grade.state == scoring.DONE
-    if grade.state == scoring.EXCUSED or not (is_done or grade.points):
+    if grade.state == scoring.EXCUSED or not (is_done or grade.points or _is_missed(score, grade)):
         return NO_SCORE if score.is_clearable else None
     return {
         "scoreGiven": grade.points,
         "scoreMaximum": score.link.assignment.points,
-        "activityProgress": "Completed" if is_done else "InProgress",
+        "activityProgress": PROGRESS.get(grade.state, "InProgress"),
         # Moodle drops scores with any other value, so partial scores need it too.
         "gradingProgress": "FullyGraded",
     }
+
+
+def _is_missed(score: Score, grade: scoring.Grade) -> bool:
+    """Return whether unfinished work counts as a zero in the LMS."""
+    since = score.link.context.zeros_from
+    return grade.is_counted and grade.due_at is not None and (not since or since <= grade.due_at)
 
 
 def _unchanged(score: Score) -> QuerySet[Score]:

@@ -18,12 +18,12 @@ from django.views.decorators.http import require_http_methods
 from clusterlab.accounts import visitors
 from clusterlab.accounts.sign_in import BACKEND
 from clusterlab.courses.access import refusal_page, signed_in_students
-from clusterlab.courses.models import Staff, Student
+from clusterlab.courses.models import INSTRUCTOR, Staff, Student
 from clusterlab.courses.roster import sign_in
 from clusterlab.courses.views.sign_in import progress_context
-from clusterlab.lti import frames, limits, reasons, tickets
+from clusterlab.lti import frames, limits, reasons, tickets, time_zone
 from clusterlab.lti.linking import Arrival
-from clusterlab.lti.models import Member
+from clusterlab.lti.models import Context, Member
 
 TICKET_COOKIE = "__Host-ticket"
 """Carries the ticket across one redirect. In a URL, it would end up in logs and in the browser's history."""
@@ -61,6 +61,7 @@ def start(request: HttpRequest, arrival: Arrival, is_own_window: bool) -> HttpRe
 def open_window(request: HttpRequest) -> HttpResponse:
     """Receive the launch page's ticket in the new window."""
     visit = tickets.redeem(tickets.OPEN, request.POST.get("ticket", ""))
+    _adopt_time_zone(request, _place(visit.get("to", "")))
     to = visit.get("to") or request.POST.get("to", "")
     return _ask(to, visit) if _place(to) else _expired(request)
 
@@ -105,12 +106,20 @@ def confirm(request: HttpRequest) -> HttpResponse:
         }
         return render(request, "lti/continue.html", context)
     if student is None:
+        _adopt_time_zone(request, place)
         auth.login(request, person.user, backend=BACKEND)
         return redirect(place["path"])
     token = sign_in.sign_in(request, student, "keep_progress" in request.POST)
     # A student never inherits a staff session, for example in Canvas's Student View.
     auth.logout(request)
     return visitors.set_person_cookie(redirect(place["path"]), token)
+
+
+def _adopt_time_zone(request: HttpRequest, place: dict[str, Any]) -> None:
+    """Only an instructor's browser decides a course's time zone."""
+    staff = Staff.objects.filter(course=place.get("course"), user=place.get("user"))
+    for context in Context.objects.filter(course__staff__in=staff.filter(role=INSTRUCTOR)):
+        time_zone.adopt(context, request.POST.get("time_zone", ""))
 
 
 def _place(to: str) -> dict[str, Any]:

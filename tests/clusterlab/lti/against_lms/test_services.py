@@ -1,6 +1,7 @@
 """Rosters and scores. Open edX's code issues the tokens and validates each score."""
 
 import time
+from datetime import timedelta
 
 import pytest
 from django.db import connection
@@ -69,6 +70,24 @@ def test_excusing_a_student_clears_their_score(lms):
     jobs.work()
 
     assert lms.grades() == {}
+
+
+@pytest.mark.parametrize("moodle_rules", [False, True])
+def test_missing_work_gets_a_zero_that_an_extension_clears(lms, moodle_rules):
+    lms.switch(moodle_rules=moodle_rules)
+    Assignment.objects.update(due_at=dates.now())
+    jobs.work()
+    assert lms.grades()["student-01"] == lms.grades()["student-02"] == ["0%"]
+
+    cell = {
+        "student": Student.objects.get(name="Student 01"),
+        "assignment": Assignment.objects.get(),
+    }
+    Adjustment.objects.create(**cell, due_at=dates.now() + timedelta(days=1))
+    jobs.work()
+
+    assert "student-01" not in lms.grades()
+    assert lms.grades()["student-02"] == ["0%"]
 
 
 def test_only_the_latest_score_is_sent_after_an_outage(lms, instructor, clock):
