@@ -49,7 +49,7 @@ def _class(row: MakeRow, base: str, people: int, url: str = "") -> Iterator[Row]
     """Measure a class from the moment that its learners start self-paced work."""
     settings = {"DATABASE_URL": url} if url else {}
     with run_server(workers=2, **settings) as house:
-        teacher = Instructor(house.port, SHEET)
+        teacher = Instructor(house, SHEET)
         learners, took = on_their_own(house.port, teacher, people)
         of = f"{base}, {people} students"
         yield row(f"{of}: all labs open", took, "s", None)
@@ -186,7 +186,7 @@ def measure_recovery(row: MakeRow) -> Iterator[Row]:
     with tempfile.TemporaryDirectory(prefix="clusterlab-bench-") as folder:
         site = Site(Path(folder) / "site")
         try:
-            teacher = Instructor(site.port, SHEET)
+            teacher = Instructor(site, SHEET)
             learners, _ = on_their_own(site.port, teacher, AT_ONCE)
             took = asyncio.run(back_after_kills(site, teacher, learners))
         finally:

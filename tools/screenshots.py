@@ -193,7 +193,7 @@ def capture_on_call(browser: Browser, site: Site, language: str) -> bytes:
 def capture_setup(browser: Browser, site: Site, language: str) -> bytes:
     """Capture the form for the first account, which only a new site shows."""
     page = open_page(browser, site, language)
-    page.goto("/teach")
+    page.goto(site.setup_path())
     page.locator("[name=username]").fill("instructor")
     return capture(page)
 
@@ -201,7 +201,8 @@ def capture_setup(browser: Browser, site: Site, language: str) -> bytes:
 def capture_class(browser: Browser, site: Site, language: str) -> bytes:
     """Teach the shipped class up to its first question, and capture the instructor's console."""
     console = open_page(browser, site, language)
-    console.goto("/teach")
+    console.goto(site.setup_path())
+    # Once the account exists, the link leads to the sign-in form.
     console.locator("[name=username]").fill("instructor")
     for field in console.locator("[type=password]").all():
         field.fill(PASSWORD)

@@ -136,8 +136,8 @@ def proxy(site: Site, request: pytest.FixtureRequest) -> Iterator[Proxy]:
     loop.close()
 
 
-def test_a_tunnel_without_headers_is_not_taken_for_a_local_browser(tmp_path: Path) -> None:
-    assert settings_of(tmp_path) == {"TRUSTED_PROXIES": "1"}
+def test_a_local_dev_container_needs_no_settings(tmp_path: Path) -> None:
+    assert settings_of(tmp_path) == {}
 
 
 @pytest.mark.slow

@@ -260,7 +260,7 @@ def test_a_class_on_two_web_servers_and_two_workers_survives_losing_one_of_each(
                 machine.start_worker()
                 machine.start_web()
                 until_it_takes_labs(machine.workers[0])
-            teacher = Instructor(doomed.port, SHEET)
+            teacher = Instructor(doomed, SHEET)
             students, _ = on_their_own(spare.port, teacher, 4)
             for student in students[:2]:
                 student.port = doomed.port

@@ -3,45 +3,38 @@
 import io
 import re
 from typing import Any
-from urllib.parse import urlsplit
 
 import pytest
-from channels.testing import HttpCommunicator
 from django.contrib.auth import get_user_model
 from django.core import mail
 from django.core.management import call_command
 from django.test import Client
 
 from clusterlab.accounts import first_account
-from clusterlab.asgi import application
 from tests.support.server.classroom import a_browser, an_instructor
 from tests.support.server.compose_file import Composed
-from tests.support.server.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 NEW = "quite another one"
 ACCOUNT = {"username": "kim", "password1": NEW, "password2": NEW}
 
 
-def test_only_a_user_at_the_server_can_create_the_first_account() -> None:
-    here, elsewhere = a_browser(), a_browser()
-    fields = {"username": "kim", "password1": NEW, "password2": NEW}
-    away = {"REMOTE_ADDR": "192.0.2.7"}
-    assert elsewhere.get("/teach/enter", **away).status_code == 200
-    assert elsewhere.post("/teach/first", fields, **away).url == "/teach/enter"
-    assert here.get("/teach/enter").url == "/teach/first"
+def test_even_a_browser_on_the_server_needs_the_setup_link() -> None:
+    browser = a_browser()
+    assert "setup link" in browser.get("/teach/enter").text
+    for query in ("", "?k=", f"?k={'0' * 32}", "?k=열쇠"):
+        assert browser.post(f"/teach/first{query}", ACCOUNT).url == "/teach/enter"
+    assert not get_user_model().objects.exists()
 
-    assert here.post("/teach/first", fields).url == "/teach"
+    assert browser.post(first_account.link_path(), ACCOUNT).url == "/teach"
 
-    assert here.get("/teach").status_code == 200
-    assert elsewhere.post("/teach/first", fields | {"username": "lee"}).url == "/teach/enter"
-    assert get_user_model().objects.count() == 1
+    assert browser.get("/teach").status_code == 200
 
 
 def test_a_mistake_in_the_first_account_is_explained_at_the_focused_field() -> None:
     fields = {"username": "kim", "password1": "short", "password2": "short"}
 
-    page = a_browser("ko").post("/teach/first", fields).content.decode()
+    page = a_browser("ko").post(first_account.link_path(), fields).content.decode()
 
     assert "비밀번호는 8자 이상이어야 해요" in page
     assert [field for field in re.findall("<input[^>]*>", page) if "autofocus" in field] == [
@@ -54,41 +47,6 @@ def setup_link(*args: str) -> str:
     out = io.StringIO()
     call_command("setup_link", *args, stdout=out)
     return "".join(re.findall(r"http\S+", out.getvalue()))
-
-
-@pytest.mark.parametrize(
-    "headers",
-    [
-        {"X-Real-IP": "192.0.2.7"},
-        {"Forwarded": "for=192.0.2.7"},
-        {"X-Forwarded-For": "192.0.2.7"},
-        {"X-Forwarded-Proto": "https"},
-        {"Via": "1.1 proxy"},
-        {"Host": "lab.example:8443"},
-    ],
-    ids=lambda headers: next(iter(headers)),
-)
-def test_behind_a_local_proxy_only_the_setup_link_opens_the_form(
-    headers: dict[str, str], settings: Any
-) -> None:
-    settings.ALLOWED_HOSTS = ["localhost", "lab.example"]
-    browser, query = a_browser(), urlsplit(setup_link()).query
-
-    assert "setup link" in browser.get("/teach/enter", headers=headers).content.decode()
-    for path in ("/teach/first", "/teach/first?k=", f"/teach/first?k={'0' * 32}"):
-        assert browser.post(path, ACCOUNT, headers=headers).url == "/teach/enter"
-    assert browser.get(f"/teach/first?{query}", headers=headers).status_code == 200
-
-
-@pytest.mark.parametrize(("version", "status"), [("1.0", 302), ("1.1", 200)])
-async def test_a_proxy_without_headers_is_recognized_by_http_1_0(version: str, status: int) -> None:
-    request = HttpCommunicator(
-        application, "GET", "/teach/first", headers=[(b"host", b"localhost")]
-    )
-    request.scope |= {"http_version": version, "client": ("127.0.0.1", 9)}
-
-    assert (await request.get_response(PATIENCE_S))["status"] == status
-    await request.wait(PATIENCE_S)
 
 
 def test_the_setup_link_works_once_behind_the_documented_proxies(settings: Any) -> None:

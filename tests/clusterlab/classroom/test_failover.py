@@ -23,7 +23,7 @@ def test_everyone_reconnects_after_kill_9_without_losing_an_answer_or_a_step(
 ) -> None:
     site = Site(tmp_path / "site", **TEST_SETTINGS, **NO_BACKGROUND_WORKERS)
     try:
-        teacher = Instructor(site.port, SHEET)
+        teacher = Instructor(site, SHEET)
         learners, _ = on_their_own(site.port, teacher, LEARNERS)
 
         asyncio.run(back_after_kills(site, teacher, learners))

@@ -102,17 +102,23 @@ class Visitor:
         assert response.status == 302, response.text()
         return self.site.url + response.headers["location"]
 
+    def _has_account(self) -> bool:
+        page = self.page.request.get(f"{self.site.url}/teach/enter")
+        return 'id="needs-setup"' not in page.text()
+
     def submit_sign_in(self) -> None:
         """Sign in like `sign_in_to_teach`, but without rendering any page."""
-        if "/teach/first" in self.page.request.get(f"{self.site.url}/teach").url:
-            self.submit("/teach/first", username="kim", password1=PASSWORD, password2=PASSWORD)
+        if not self._has_account():
+            self.submit(
+                self.site.setup_path(), username="kim", password1=PASSWORD, password2=PASSWORD
+            )
         else:
             self.submit("/teach/enter", username="kim", password=PASSWORD)
 
     def sign_in_to_teach(self) -> None:
         """Sign in to the instructor account that all tests share, and create it if it's the first time."""
-        self.page.goto(f"{self.site.url}/teach")
-        is_first = "/teach/first" in self.page.url
+        is_first = not self._has_account()
+        self.page.goto(self.site.url + (self.site.setup_path() if is_first else "/teach"))
         self.page.locator("[name=username]").fill("kim")
         for name in ("password1", "password2") if is_first else ("password",):
             self.page.locator(f"[name={name}]").fill(PASSWORD)

@@ -23,7 +23,7 @@ from typing import Any
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidHandshake
 
-from tests.support.server.running import PATIENCE_S, Site
+from tests.support.server.running import PATIENCE_S, House, Site
 
 HERE_EVERY_S = 4.0
 AGAIN_S = 3.0
@@ -240,9 +240,9 @@ class Learner(Browser):
 class Instructor(Browser):
     """The first account of a site, and a class that was opened with it."""
 
-    def __init__(self, port: int, sheet: str) -> None:
-        super().__init__(port)
-        self.submit("/teach/first", username="kim", password1=PASSWORD, password2=PASSWORD)
+    def __init__(self, site: House | Site, sheet: str) -> None:
+        super().__init__(site.port)
+        self.submit(site.setup_path(), username="kim", password1=PASSWORD, password2=PASSWORD)
         console = self.submit("/teach", what="file", text=sheet, names="real")
         self.room = console.split("/")[2]
         found = re.search(r'<script id="class"[^>]*>(.*?)</script>', self.get(console))

@@ -82,10 +82,11 @@ def run(argv: list[str], environ: dict[str, str]) -> tuple[int, str]:
         return code, log.read()
 
 
-def manage(environ: dict[str, str], *command: str) -> None:
-    """Run a management command, and fail with its output if it fails."""
+def manage(environ: dict[str, str], *command: str) -> str:
+    """Run a management command, and return its output. Fail with the output if the command fails."""
     code, output = run(["manage.py", *command, "-v", "0"], {**os.environ, **environ})
     assert code == 0, output
+    return output
 
 
 class Visitor:
@@ -112,6 +113,12 @@ class Visitor:
         return self.post(f"/lab/{lab}/kubeconfig?k={secret}").read().decode()
 
 
+def find_setup_path(output: str) -> str:
+    """Return the path of the setup link in a command's output, or "" if there is none."""
+    found = re.search(r"/teach/first\?k=\w{32}", output)
+    return found[0] if found else ""
+
+
 class House:
     """All parts of a running ClusterLab, each of which can be killed and started again."""
 
@@ -127,6 +134,10 @@ class House:
     def migrate(self) -> None:
         """Make the tables."""
         manage(self.environ, "migrate", "--skip-checks")
+
+    def setup_path(self) -> str:
+        """Return the path of the link that creates the first account."""
+        return find_setup_path(manage(self.environ, "setup_link"))
 
     def collect_files(self) -> None:
         """Compress the page's files, as a start does, and let the web server find them."""
@@ -361,6 +372,10 @@ class Site:
             assert self.process.poll() is None, self.log.read_text()
             assert time.monotonic() < deadline, self.log.read_text()
             time.sleep(0.1)
+
+    def setup_path(self) -> str:
+        """Return the path of the link that creates the first account."""
+        return str(wait_until(lambda: find_setup_path(self.log.read_text())))
 
     def pids(self, word: str) -> list[int]:
         """Return the children whose name or command holds a word: daphne, host@, valkey."""
