@@ -44,15 +44,10 @@ class LongEnough(MinimumLengthValidator):
 
 
 class SignInView(views.LoginView):
-    """Sign-in page. Until an account exists, it redirects a user on the server itself to first-run setup."""
+    """Sign-in page."""
 
     template_name = "classroom/enter.html"
     redirect_authenticated_user = True
-
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if first_account.is_allowed(request):
-            return redirect("teach-first")
-        return super().get(request, *args, **kwargs)
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         """Sign in, unless this address has sent too many wrong passwords."""
@@ -72,10 +67,9 @@ class SignInView(views.LoginView):
 
 
 @receiver(user_logged_in)
-def limit_shared_session(request: HttpRequest, **_: object) -> None:
-    """End the sign-in with the browser session if the form says that the computer is shared."""
-    if "shared" in request.POST:
-        request.session.set_expiry(0)
+def set_session_length(request: HttpRequest, **_: object) -> None:
+    """End the sign-in with the browser, unless the form asks to stay signed in."""
+    request.session.set_expiry(None if "stay" in request.POST else 0)
 
 
 def _too_many_attempts(view: FormView, form: Form, limit: TooManyAttempts) -> HttpResponse:

@@ -13,9 +13,9 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.models import Link
 
 COOKIE = "person"
-SHARED_PREFIX = "shared."
+SESSION_PREFIX = "shared."
 """Marks a token whose cookie ends with the browser session, whichever view sets it again."""
-TOKEN = re.compile(rf"(?:{re.escape(SHARED_PREFIX)})?[A-Za-z0-9_-]{{32}}")
+TOKEN = re.compile(rf"(?:{re.escape(SESSION_PREFIX)})?[A-Za-z0-9_-]{{32}}")
 """The format that Person.new generates."""
 COOKIE_MAX_AGE_S = 365 * 24 * 3_600
 CODE_ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
@@ -59,24 +59,30 @@ def get_or_create_person(request: HttpRequest) -> tuple[Person, str]:
 
 def set_person_cookie(response: HttpResponse, token: str) -> HttpResponse:
     """Store the person's token in the browser."""
-    max_age = None if token.startswith(SHARED_PREFIX) else COOKIE_MAX_AGE_S
+    max_age = None if token.startswith(SESSION_PREFIX) else COOKIE_MAX_AGE_S
     response.set_cookie(
         COOKIE, token, max_age, httponly=True, samesite="Lax", secure=settings.BEHIND_TLS
     )
     return response
 
 
-def is_shared_computer(request: HttpRequest) -> bool:
-    """Return whether the visitor asked for a sign-in that ends with the browser session."""
-    return bool(request.COOKIES.get(COOKIE, "").startswith(SHARED_PREFIX))
+def ends_with_browser(request: HttpRequest) -> bool:
+    """Return whether the visitor signed in without asking to stay signed in."""
+    return bool(request.COOKIES.get(COOKIE, "").startswith(SESSION_PREFIX))
 
 
-def for_shared_computer(token: str) -> str:
-    """Return a token with the same access that ends with the browser session, and signs out separately."""
+def for_another_browser(token: str, stays: bool) -> str:
+    """Return a token with the same access. A student's ends with the browser, unless it `stays`.
+
+    A guest's always lasts, because nothing else leads back to their progress.
+    """
     person = Person.of(token)
-    if person is None or token.startswith(SHARED_PREFIX):
+    if person is None:
         return token
-    copy = person.add_browser(SHARED_PREFIX)
+    stays = stays or not person.enrollments.exists()
+    if stays != token.startswith(SESSION_PREFIX):
+        return token
+    copy = person.add_browser("" if stays else SESSION_PREFIX)
     token_copied.send(Person, person=person, token=token, copy=copy)
     return copy
 

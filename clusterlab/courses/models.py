@@ -47,8 +47,6 @@ class Course(models.Model):
     created_at = models.DateTimeField(default=dates.now)
     active_at = models.DateTimeField(default=dates.now)
     """When its staff last opened it, to the nearest day. The retention period counts from here."""
-    has_exposed_links = models.BooleanField(default=False, db_default=False)
-    """A former instructor may know the students' sign-in links, and nobody has responded to the warning."""
     starts_on = models.DateField(null=True)
     """The first day of week 1, if it uses the sample plan."""
     category_weights: Any = models.JSONField(default=dict, db_default={})
@@ -156,6 +154,10 @@ class Student(models.Model):
     """The imported values that Canvas needs back in a grade file: "ID", "SIS User ID", "SIS Login ID", "Section"."""
     secret = models.CharField(max_length=32, unique=True, default=new_secret)
     """The secret in their personal sign-in link."""
+    link_seen_by = models.ManyToManyField(Staff, related_name="seen_students")
+    """The instructors who were shown the current link. It's replaced when one of them leaves."""
+    has_new_link = models.BooleanField(default=False, db_default=False)
+    """An instructor's departure replaced their link, and they haven't used the new one yet."""
     extra_time_percent = models.IntegerField(default=0)
     """How much longer their exams last."""
     is_self_enrolled = models.BooleanField(default=False)

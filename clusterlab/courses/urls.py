@@ -104,7 +104,6 @@ urlpatterns = [
     OPEN.path(f"{STAFF}/people/import/undo", roster_import.undo_import),
     OPEN.path(f"{STAFF}/people/links.csv", people.download_links),
     OPEN.path(f"{STAFF}/people/reissue", people.reissue_all_links),
-    OPEN.path(f"{STAFF}/people/keep-links", people.keep_links),
     OPEN.path(f"{STAFF}/people/<int:student_id>", people.student_page),
     OPEN.path(f"{STAFF}/people/<int:student_id>/edit", people.edit_student),
     OPEN.path(f"{STAFF}/people/<int:student_id>/reissue", people.reissue_link),

@@ -6,7 +6,7 @@ from typing import Any
 from django.contrib.auth.models import User
 from django.db import transaction
 from django.db.models import Q
-from django.db.models.signals import post_delete, post_save, pre_save
+from django.db.models.signals import post_delete, post_save, pre_delete, pre_save
 from django.dispatch import receiver
 
 from clusterlab.accounts.administration import access_revoked
@@ -17,7 +17,6 @@ from clusterlab.classroom.models import Classroom, Member
 from clusterlab.courses import limits
 from clusterlab.courses.models import (
     INSTRUCTOR,
-    Course,
     EndedSignIn,
     Invitation,
     LabCopy,
@@ -78,6 +77,7 @@ def _end_sign_ins(student: Student, reason: str) -> None:
     # Someone may have just removed the student.
     student.person, student.secret = current and current.person, new_secret()
     Student.objects.filter(pk=student.pk).update(secret=student.secret)
+    student.link_seen_by.clear()
     EndedSignIn.objects.bulk_create(
         EndedSignIn(student=student, token=each.token, reason=reason)
         for each in student.sign_ins.all()
@@ -88,6 +88,12 @@ def _end_sign_ins(student: Student, reason: str) -> None:
 
 
 # Signals cover every way to lose a role: the People page, a roster sync and a deleted account.
+
+
+@receiver(pre_delete, sender=Staff)
+def _staff_leaving(instance: Staff, **_: Any) -> None:
+    """The record of which links they saw is deleted with them."""
+    _replace_seen_links(instance)
 
 
 @receiver(post_delete, sender=Staff)
@@ -105,6 +111,7 @@ def _staff_changing(instance: Staff, **_: Any) -> None:
 @receiver(post_save, sender=Staff)
 def _staff_changed(instance: Staff, **_: Any) -> None:
     if instance.is_demoted and _has_had_access(instance):
+        _replace_seen_links(instance)
         _revoke_staff(instance.course_id, was_instructor=True)
 
 
@@ -117,7 +124,9 @@ def _has_had_access(staff: Staff) -> bool:
 @receiver(access_revoked)
 def _account_revoked(user: User, is_disabled: bool, **_: Any) -> None:
     for role in Staff.objects.filter(user=user):
-        _revoke_staff(role.course_id, role.is_instructor, has_left=is_disabled)
+        if is_disabled:
+            _replace_seen_links(role)
+        _revoke_staff(role.course_id, role.is_instructor)
     revoke(Q(lab__in=user.tasks.values("link__lab")))
     own = Classroom.objects.filter(owner=user, meeting=None)
     replace_class_links(own.values_list("id", flat=True), was_instructor=True)
@@ -125,12 +134,19 @@ def _account_revoked(user: User, is_disabled: bool, **_: Any) -> None:
 
 
 @transaction.atomic
-def _revoke_staff(course_id: str, was_instructor: bool, has_left: bool = True) -> None:
+def _replace_seen_links(staff: Staff) -> None:
+    """Replace the sign-in links that an instructor was shown. Students stay signed in."""
+    students = list(staff.seen_students.only("pk"))
+    for student in students:
+        student.secret, student.has_new_link = new_secret(), True
+    Student.objects.bulk_update(students, ["secret", "has_new_link"])
+    Student.link_seen_by.through.objects.filter(student__in=students).delete()
+
+
+@transaction.atomic
+def _revoke_staff(course_id: str, was_instructor: bool) -> None:
     if was_instructor:
         Invitation.objects.filter(course=course_id).delete()
-    if was_instructor and has_left:
-        # Replacing the sign-in links would lock students out, so the remaining instructors decide.
-        Course.objects.filter(id=course_id, students__isnull=False).update(has_exposed_links=True)
     rooms = Classroom.objects.filter(meeting__course=course_id)
     replace_class_links(rooms.values_list("id", flat=True), was_instructor)
     members = Member.objects.filter(room__in=rooms).values_list("person", flat=True)

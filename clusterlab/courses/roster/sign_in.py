@@ -51,8 +51,8 @@ def keeps_progress_by_default(request: HttpRequest, student: Student) -> bool:
 def sign_in(request: HttpRequest, student: Student, keep_progress: bool) -> str:
     """Make a browser the student's, and return the token for its cookie.
 
-    `keep_progress` is ignored unless `can_keep_progress` allows it. The form's `shared` checkbox makes the
-    sign-in end with the browser session.
+    `keep_progress` is ignored unless `can_keep_progress` allows it. The sign-in ends with the browser,
+    unless the form's `stay` checkbox is checked.
     """
     if signed_in_students(request).filter(pk=student.pk).exists():
         return str(request.COOKIES[visitors.COOKIE])
@@ -62,8 +62,9 @@ def sign_in(request: HttpRequest, student: Student, keep_progress: bool) -> str:
             _keep_progress(request, student)
         person = student.person = student.person or Person.new()[0]
         student.signed_in_at = student.signed_in_at or dates.now()
-        student.save(update_fields=["person", "signed_in_at"])
-        token = person.add_browser(visitors.SHARED_PREFIX if "shared" in request.POST else "")
+        student.has_new_link = False
+        student.save(update_fields=["person", "signed_in_at", "has_new_link"])
+        token = person.add_browser("" if "stay" in request.POST else visitors.SESSION_PREFIX)
         SignIn.objects.bulk_create(
             SignIn(student=each, token=hash_token(token))
             for each in {student, *signed_in_students(request).filter(person=person)}

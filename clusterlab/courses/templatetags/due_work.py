@@ -32,7 +32,7 @@ def signed_out(request: HttpRequest) -> dict[str, Any]:
 @register.inclusion_tag("courses/save_links.html")
 def save_links(request: HttpRequest) -> dict[str, Any]:
     """Return the links that a student should save, because signing out ends every sign-in."""
-    if visitors.is_shared_computer(request):
+    if visitors.ends_with_browser(request):
         return {}
     students, start = access.signed_in_students(request), absolute_url(request, "/signin/")
     return {"links": [(each.course.title, start + each.secret) for each in students]}

@@ -55,5 +55,5 @@ def account(request: HttpRequest | str) -> dict[str, Any]:
         return {"instructor": request.user.get_full_name() or request.user.get_username()}
     return {
         "student": access.signed_in_students(request).order_by("-course__created_at").first(),
-        "is_shared": visitors.is_shared_computer(request),
+        "ends_with_browser": visitors.ends_with_browser(request),
     }

@@ -4,6 +4,7 @@ from collections import Counter
 
 from django.core.paginator import Paginator
 from django.db import transaction
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext
@@ -14,7 +15,7 @@ from clusterlab.courses import change_log, limits
 from clusterlab.courses.access import for_instructors, for_staff
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.lifecycle import removal, trash
-from clusterlab.courses.models import Course, Staff, Student
+from clusterlab.courses.models import Staff, Student
 from clusterlab.courses.roster import import_undo, names, revocation
 from clusterlab.courses.roster.forms import StudentForm, labels
 from clusterlab.courses.roster.importer import course_is_full, lock_roster
@@ -59,9 +60,8 @@ def people(request: HttpRequest, staff: Staff) -> HttpResponse:
 @for_instructors
 def download_links(request: HttpRequest, staff: Staff) -> HttpResponse:
     """Download every student's sign-in link, for a mail merge."""
-    start = absolute_url(request, "/signin/")
-    students = staff.course.students.values_list("name", "school_id", "email", "secret")
-    rows = [[*details, start + secret] for *details, secret in students]
+    links = _reveal_links(request, staff, staff.course.students.all())
+    rows = [[each.name, each.school_id, each.email, link] for each, link in links.items()]
     header = [*labels().values(), gettext("Sign-in link")]
     return csv_download(staff.course, "links", [header, *rows], is_for_excel=True)
 
@@ -118,20 +118,11 @@ def reissue_link(request: HttpRequest, staff: Staff, student_id: int) -> HttpRes
 def reissue_all_links(request: HttpRequest, staff: Staff) -> HttpResponse:
     """Replace every student's link."""
     revocation.reissue_links(staff.course.all_students.all())
-    Course.objects.filter(pk=staff.course_id).update(has_exposed_links=False)
     change_log.record(staff, change_log.ALL_SIGN_IN_LINKS)
     message = gettext(
         "The old links no longer work. Download the new sign-in links, and send them to your students."
     )
     flash.add(request, message)
-    return redirect(f"{staff.course.url}/people")
-
-
-@require_POST
-@for_instructors
-def keep_links(request: HttpRequest, staff: Staff) -> HttpResponse:
-    """Dismiss the warning that a former instructor may know the students' links."""
-    Course.objects.filter(pk=staff.course_id).update(has_exposed_links=False)
     return redirect(f"{staff.course.url}/people")
 
 
@@ -194,6 +185,16 @@ def _save(staff: Staff, form: StudentForm) -> bool:
     return True
 
 
+def _reveal_links(
+    request: HttpRequest, staff: Staff, students: QuerySet[Student]
+) -> dict[Student, str]:
+    """Return students' sign-in links, and record that an instructor has seen them."""
+    start = absolute_url(request, "/signin/")
+    links = {each: start + each.secret for each in students}
+    staff.seen_students.add(*links)
+    return links
+
+
 def _render_student(request: HttpRequest, staff: Staff, form: StudentForm) -> HttpResponse:
     student, assignments = form.student, list(staff.course.assignments.all())
     cells = scoring.load_grades(staff.course, assignments, [student])[student.pk]
@@ -208,5 +209,6 @@ def _render_student(request: HttpRequest, staff: Staff, form: StudentForm) -> Ht
         "total": scoring.total_percent(assignments, cells, attendance),
     }
     if staff.is_instructor:
-        context |= {"form": form, "link": absolute_url(request, f"/signin/{student.secret}")}
+        links = _reveal_links(request, staff, staff.course.students.filter(pk=student.pk))
+        context |= {"form": form, "link": links.get(student)}
     return render_staff_page(request, staff, "person.html", context, _status(form))

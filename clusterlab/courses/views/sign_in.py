@@ -43,6 +43,7 @@ def sign_in_page(request: HttpRequest, secret: str) -> HttpResponse:
     current = signed_in_students(request).filter(course=course).first()
     response = redirect(f"/courses/{course.id}")
     if current == student:
+        course.students.filter(pk=student.pk, has_new_link=True).update(has_new_link=False)
         return response
     if request.method == "POST":
         token = sign_in.sign_in(request, student, "keep_progress" in request.POST)
@@ -92,9 +93,8 @@ def _welcome(request: HttpRequest, student: Student) -> HttpResponse:
     token = sign_in.sign_in(request, student, "keep_progress" in request.POST)
     # The header must name this student, not the browser's previous user.
     request.COOKIES[visitors.COOKIE] = token
-    context = {"course": student.course, "student": student}
-    if not visitors.is_shared_computer(request):
-        context["link"] = absolute_url(request, reverse("course-sign-in", args=[student.secret]))
+    link = absolute_url(request, reverse("course-sign-in", args=[student.secret]))
+    context = {"course": student.course, "student": student, "link": link}
     return visitors.set_person_cookie(render(request, "courses/joined.html", context), token)
 
 

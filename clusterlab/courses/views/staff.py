@@ -79,7 +79,7 @@ def leave(request: HttpRequest, staff: Staff) -> HttpResponse:
 
 def _set_role(request: HttpRequest, staff: Staff, staff_id: int, role: str | None) -> HttpResponse:
     """Give a member a role, or remove them if it's None."""
-    course, revoked = staff.course, 0
+    course, revoked, replaced = staff.course, 0, 0
     with _staff_lock(staff):
         member = course.staff.filter(pk=staff_id).first()
         if member is None:
@@ -91,6 +91,7 @@ def _set_role(request: HttpRequest, staff: Staff, staff_id: int, role: str | Non
                 return _refuse(request, staff, message)
             # revocation.py revokes these.
             revoked = course.invitations.filter(expires_at__gt=dates.now()).count()
+            replaced = member.seen_students.filter(dropped_at=None).count()
         if role is None:
             member.delete()
             change_log.record(staff, change_log.STAFF_REMOVED, subject=member.name[:200])
@@ -111,6 +112,11 @@ def _set_role(request: HttpRequest, staff: Staff, staff_id: int, role: str | Non
         flash.add(
             request, gettext("They still have an account. The site’s administrator can disable it.")
         )
+    if replaced:
+        message = gettext(
+            "The sign-in links that they had seen were replaced. Students who are signed in stay signed in, and see their new link. Send the others theirs."
+        )
+        flash.add(request, message)
     if revoked:
         flash.add(request, gettext("All open invitations were revoked."))
     return redirect(f"{course.url}/people")

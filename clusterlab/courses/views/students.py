@@ -49,7 +49,7 @@ def show_course(request: HttpRequest, student: Student) -> HttpResponse:
         "classes": course.held_meetings.count(),
         "attended": student.attendance.count(),
         "class_url": student_summary.open_class_url(student),
-        "is_shared": visitors.is_shared_computer(request),
+        "ends_with_browser": visitors.ends_with_browser(request),
         "link": absolute_url(request, f"/signin/{student.secret}"),
     }
     return render(request, "courses/student_course.html", context)

@@ -399,10 +399,10 @@ def code(request: HttpRequest) -> HttpResponse:
 @require_POST
 def enter(request: HttpRequest) -> HttpResponse:
     """Redeem a transfer code from another device, or open a personal sign-in link."""
-    is_shared = "shared" in request.POST
+    stays = "stay" in request.POST
     if path := SIGN_IN_PATH.search(request.POST.get("code", "")):
         # Only the path is used, so this can't lead to another site.
-        return redirect(f"{path[0]}?shared" if is_shared else path[0])
+        return redirect(f"{path[0]}?stay" if stays else path[0])
     given = request.POST.get("code", "")[:40]
     try:
         token = attempt(
@@ -416,6 +416,5 @@ def enter(request: HttpRequest) -> HttpResponse:
         return _home(request, status=404, unknown_code=given, retry_minutes=limit.minutes)
     if not token:
         return _home(request, status=404, unknown_code=given)
-    if is_shared:
-        token = visitors.for_shared_computer(token)
+    token = visitors.for_another_browser(token, stays)
     return visitors.set_person_cookie(redirect("landing"), token)

@@ -81,8 +81,6 @@ def test_a_new_password_revokes_links_and_kubeconfigs(account, client, monkeypat
     assert not Link.objects.filter(pk__in=[demo.pk, task_lab.pk]).exists()
     assert not ApiKey.objects.exists()
     assert Classroom.objects.get().secret != room.secret
-    course.refresh_from_db()
-    assert not course.has_exposed_links
 
 
 def test_a_sign_in_that_upgrades_the_password_hash_revokes_nothing(account):
@@ -153,11 +151,11 @@ def test_impossible_changes_are_explained(admin_client):
         assert admin_client.post("/teach/accounts", form).status_code == 400
 
 
-@pytest.mark.parametrize("form", [{}, {"shared": "on"}])
-def test_a_sign_in_on_a_shared_computer_ends_with_the_browser(form):
+@pytest.mark.parametrize("form", [{}, {"stay": "on"}])
+def test_a_sign_in_ends_with_the_browser_unless_it_asks_to_stay(form):
     browser = sign_in(**form)
     assert works(browser)
-    assert (not browser.cookies["sessionid"]["max-age"]) == bool(form)
+    assert bool(browser.cookies["sessionid"]["max-age"]) == bool(form)
 
 
 def test_removing_an_assistant_is_logged_and_explained(account):

@@ -160,6 +160,10 @@ def test_only_the_console_gets_the_servers_settings(
 
 
 def test_opening_teach_or_the_console_extends_the_session(cast: Cast) -> None:
+    session = cast.browsers["instructor"].session
+    # As "Keep me signed in" does.
+    session.set_expiry(None)
+    session.save()
     for path in ("/teach", f"/class/{cast.room.id}/console"):
         Session.objects.update(expire_date=timezone.now() + timedelta(hours=1))
 

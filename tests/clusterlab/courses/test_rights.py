@@ -94,7 +94,6 @@ RIGHTS = {
     f"GET {C}/people/<student_id>": STAFF,
     f"GET {C}/people/links.csv": INSTRUCTORS,
     f"POST {C}/people/reissue": INSTRUCTORS,
-    f"POST {C}/people/keep-links": INSTRUCTORS,
     f"GET POST {C}/people/add": INSTRUCTORS,
     f"GET POST {C}/people/import": INSTRUCTORS,
     f"POST {C}/people/import/undo": INSTRUCTORS,

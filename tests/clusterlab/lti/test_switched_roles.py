@@ -25,8 +25,7 @@ def start_course(lms):
 
 
 def was_revoked(course):
-    course.refresh_from_db()
-    return course.has_exposed_links or not course.invitations.exists()
+    return not course.invitations.exists()
 
 
 @pytest.mark.parametrize("roster", [ROSTER, []], ids=["roster", "no roster"])

@@ -323,19 +323,39 @@ def test_deleting_a_class_ends_the_visits_to_its_students(school):
     assert school.people["student"].opens("own lab")
 
 
-@pytest.mark.parametrize("choice", ["reissue", "keep-links"])
-def test_instructors_are_warned_about_saved_links_until_they_choose(school, choice):
-    def is_warned():
-        return "A former instructor" in school.hall.browser.get(school.course.url).text
+@pytest.mark.parametrize("loss", [each for each in LOSSES if LOSSES[each][0] == "instructor"])
+def test_an_instructor_who_leaves_takes_only_the_links_that_they_saw(school, loss):
+    course, student = school.course, school.people["student"]
+    unseen = course.students.create(name="Student 02")
+    school.people["colleague"].browser.get(f"{course.url}/people/links.csv")
+    school.people["instructor"].browser.get(f"{course.url}/people/{school.student.pk}")
 
-    school.post(f"staff/{school.assistant.pk}/remove")
-    assert not is_warned()
+    LOSSES[loss][2](school)
+
+    assert student.opens("sign-in link") == (loss == "password reset")
+    assert student.opens("course") and student.opens("homework")
+    assert course.all_students.get(pk=unseen.pk).secret == unseen.secret
+
+
+def test_a_student_sees_their_replaced_link_until_they_use_it(school):
+    browser, page = school.people["student"].browser, f"/courses/{school.course.id}"
+    school.people["instructor"].browser.get(f"{school.course.url}/people/links.csv")
+
+    school.post(f"staff/{school.instructor.pk}/remove")
+
+    link = f"/signin/{school.course.students.get().secret}"
+    assert "links that they had seen" in school.hall.browser.get(school.course.url).text
+    assert link != school.people["student"].pages["sign-in link"]
+    assert link in browser.get(page).text
+    assert "Your link has changed" not in browser.get(link, follow=True).text
+
+
+def test_a_link_that_was_issued_after_an_instructor_looked_is_kept(school):
+    school.people["instructor"].browser.get(f"{school.course.url}/people/links.csv")
+    school.post("people/reissue")
+    secret = school.course.students.get().secret
+
     school.post("staff/leave", "instructor")
-    assert is_warned()
 
-    school.post(f"people/{choice}")
-
-    assert not is_warned()
-    assert school.people["student"].opens("sign-in link") == (choice == "keep-links")
-    log = school.hall.browser.get(f"{school.course.url}/log").text
-    assert ("every student a new" in log) == (choice == "reissue")
+    assert school.course.students.get().secret == secret
+    assert "every student a new" in school.hall.browser.get(f"{school.course.url}/log").text

@@ -29,16 +29,16 @@ def request_link(email="one@example.edu"):
     return Client().post("/signin", {"email": email})
 
 
-@pytest.mark.parametrize("is_shared", [True, False])
-def test_a_shared_sign_in_ends_with_the_browser_and_hides_the_link(client, student, is_shared):
-    client.post(f"/signin/{student.secret}", {"shared": "on"} if is_shared else {})
+@pytest.mark.parametrize("stays", [True, False])
+def test_a_sign_in_ends_with_the_browser_and_hides_the_link_unless_it_stays(client, student, stays):
+    client.post(f"/signin/{student.secret}", {"stay": "on"} if stays else {})
     # Starting a task sets the cookie again.
     Candidate(client=client)
 
-    assert (not client.cookies[visitors.COOKIE]["max-age"]) == is_shared
+    assert bool(client.cookies[visitors.COOKIE]["max-age"]) == stays
     for path in ("/", f"/courses/{student.course_id}"):
         page = client.get(path).text
-        assert "Student 01" in page and (student.secret not in page) == is_shared
+        assert "Student 01" in page and (student.secret in page) == stays
 
 
 def test_a_transfer_code_can_sign_a_shared_computer_in_for_one_session(client):
@@ -46,7 +46,7 @@ def test_a_transfer_code_can_sign_a_shared_computer_in_for_one_session(client):
     elsewhere = Student.objects.create(course=new_course(), person=student.person)
     code, page = phone.post(reverse("course-code")).context["code"], f"/courses/{student.course_id}"
 
-    client.post(reverse("course-enter"), {"code": code, "shared": "on"})
+    client.post(reverse("course-enter"), {"code": code})
 
     assert not client.cookies[visitors.COOKIE]["max-age"]
     assert student.name in client.get(page).text and student.secret not in client.get(page).text
@@ -55,15 +55,39 @@ def test_a_transfer_code_can_sign_a_shared_computer_in_for_one_session(client):
     assert (client.get(page).status_code, phone.get(page).status_code) == (404, 200)
 
 
-def test_a_pasted_link_keeps_the_shared_computer_choice(client, student):
-    form = {"code": f"/signin/{student.secret}", "shared": "on"}
+def test_a_transfer_code_from_a_short_sign_in_can_stay(client, student):
+    library = Client()
+    library.post(f"/signin/{student.secret}")
+    code = library.post(reverse("course-code")).context["code"]
+
+    client.post(reverse("course-enter"), {"code": code, "stay": "on"})
+
+    assert client.cookies[visitors.COOKIE]["max-age"]
+    assert student.name in client.get(f"/courses/{student.course_id}").text
+
+
+def test_a_guests_progress_lasts_a_year_on_each_device(client):
+    phone = Client()
+    Candidate(client=phone)
+
+    client.post(
+        reverse("course-enter"), {"code": phone.post(reverse("course-code")).context["code"]}
+    )
+
+    for each in (phone, client):
+        assert each.cookies[visitors.COOKIE]["max-age"] == visitors.COOKIE_MAX_AGE_S
+
+
+def test_a_pasted_link_keeps_the_choice_to_stay(client, student):
+    form = {"code": f"/signin/{student.secret}", "stay": "on"}
     assert " checked" in client.post(reverse("course-enter"), form, follow=True).text
 
 
-def test_joining_on_a_shared_computer_hides_the_link_and_offers_sign_out(client):
-    course, form = new_course(), {"name": "Student 02", "school_id": "2", "shared": "on"}
+def test_joining_shows_the_link_although_the_sign_in_ends_with_the_browser(client):
+    course, form = new_course(), {"name": "Student 02", "school_id": "2"}
     page = client.post(reverse("course-join", args=[course.join_secret]), form).text
-    assert course.students.get().secret not in page
+    assert course.students.get().secret in page
+    assert not client.cookies[visitors.COOKIE]["max-age"]
     assert "Student 02" in page and "Sign out</button>" in page
 
 
