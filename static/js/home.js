@@ -4,7 +4,7 @@
 import { startCopyButtons } from "./ui/clipboard.ts";
 import { closeMenusOnLeave } from "./ui/menu.ts";
 import { startTooltips } from "./ui/tooltip.ts";
-import { glossary, parts } from "./state/glossary.js";
+import { glossary, parts } from "./core/glossary.js";
 
 /** Mark the terms of a text that the server wrote, each to be asked about by hand, finger and key. */
 function mark(element) {

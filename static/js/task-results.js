@@ -1,7 +1,11 @@
 // Updates the results page while tasks are being graded. Only the parts that changed are replaced,
 // so open tasks stay open and the reader keeps their place.
+
+import { request } from "./core/requests.ts";
+
 const POLL_MS = 3000;
 const main = document.getElementById("main");
+const offline = document.getElementById("offline");
 
 function update(page) {
   const anchor = [...main.children].find((each) => each.getBoundingClientRect().bottom > 0);
@@ -18,14 +22,16 @@ function update(page) {
 }
 
 async function poll() {
+  let html = "";
   try {
-    const response = await fetch(`${location.pathname}?seen=${main.dataset.seen}`);
-    if (response.status === 404) return;
-    if (response.status === 200) update(new DOMParser().parseFromString(await response.text(), "text/html"));
-  } catch (problem) {
+    html = await (await request(`${location.pathname}?seen=${main.dataset.seen}`)).text();
+    offline.hidden = true;
+  } catch (error) {
+    if (error.status === 404) return;
     // The server may be restarting, so keep trying.
-    if (!(problem instanceof TypeError)) throw problem;
+    offline.hidden = false;
   }
+  if (html) update(new DOMParser().parseFromString(html, "text/html"));
   if (main.dataset.seen) setTimeout(poll, POLL_MS);
 }
 

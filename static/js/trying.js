@@ -1,6 +1,8 @@
 // A lesson while it is being written: a saved file renews the page at the same step, and what is wrong in the
 // files stands over it. Only a site that `lesson try` has started has this script on its pages.
 
+import { request, send } from "./core/requests.ts";
+
 const PERIOD_MS = 700;
 const panel = document.getElementById("wrong");
 const address = `/lesson/${encodeURIComponent(panel.dataset.name)}/written`;
@@ -17,10 +19,9 @@ function tell(problems) {
 }
 
 async function look() {
-  const answer = await fetch(address).catch(() => null);
+  const now = await send(address).catch(() => null);
   // The site is being started anew: it comes back.
-  if (!answer?.ok) return;
-  const now = await answer.json();
+  if (!now) return;
   tell(now.problems);
   const changed = ["lab", "steps", "words"].filter((part) => now[part] !== shown[part]);
   if (changed.length && (await renewed(changed))) location.reload();
@@ -29,10 +30,8 @@ async function look() {
 /** Have the step begin again if more than words has changed; false if that has to be asked for again. */
 async function renewed(changed) {
   if (!shown.words || (changed.length === 1 && changed[0] === "words")) return true;
-  const token = document.querySelector("[name=csrfmiddlewaretoken]").value;
   const body = new URLSearchParams(changed.map((part) => ["changed", part]));
-  const answer = await fetch(address, { method: "POST", body, headers: { "X-CSRFToken": token } }).catch(() => null);
-  return Boolean(answer?.ok);
+  return request(address, { body }).then(() => true, () => false);
 }
 
 async function follow() {

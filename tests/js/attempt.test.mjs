@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Attempt } from "../../static/js/pages/task/attempt.ts";
 
+globalThis.document = { querySelector: () => ({ value: "token" }) };
+
 const STATE = { mode: "practice", lab: {}, left_s: null };
 
 /** Run a command and submit, while the server's first responses have these statuses. Return what was posted. */
@@ -11,10 +13,10 @@ async function postsAfter({ mock }, statuses) {
   mock.timers.enable({ apis: ["setTimeout"] });
   const posts = [];
   mock.method(globalThis, "fetch", async (_, { body }) => {
-    if (!body) return { status: 503 };
+    if (!body) return new Response("", { status: 503 });
     posts.push(JSON.parse(body));
     const status = statuses.shift() ?? 200;
-    return { status, json: async () => (status === 200 ? STATE : { error: "Refused" }) };
+    return status < 500 ? Response.json(status === 200 ? STATE : { error: "Refused" }, { status }) : new Response("", { status });
   });
   const attempt = new Attempt("/1", STATE, { failed() {} });
   attempt.act("command", { line: "ls" });
@@ -38,13 +40,19 @@ test("a record that is refused isn't sent again", async (context) => {
 });
 
 test("a record that keeps failing doesn't block the submission", async (context) => {
-  assert.equal((await postsAfter(context, Array(10).fill(500))).at(-1).do, "submit");
+  assert.equal((await postsAfter(context, Array(4).fill(500))).at(-1).do, "submit");
+});
+
+test("a record that failed goes again before the submission", async (context) => {
+  const posts = await postsAfter(context, Array(3).fill(500));
+
+  assert.deepEqual(posts.slice(3), [posts[0], { do: "submit" }]);
 });
 
 test("Submit waits for a command that was entered before it", async ({ mock }) => {
   mock.timers.enable({ apis: ["setTimeout"] });
   const events = [];
-  mock.method(globalThis, "fetch", async () => events.push("submit") && { status: 200, json: async () => STATE });
+  mock.method(globalThis, "fetch", async () => events.push("submit") && Response.json(STATE));
   const attempt = new Attempt("/1", STATE, { failed() {} });
 
   attempt.inputs.add(() => new Promise(setImmediate).then(() => events.push("command")));

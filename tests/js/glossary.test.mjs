@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { markerOf, split } from "../../static/js/state/glossary.js";
+import { markerOf, split } from "../../static/js/core/glossary.js";
 
 const english = markerOf({
   pod: ["Pod", "", "pods?"], "bare-pod": ["Bare pod", "", "bare pods?"], quorum: ["Quorum", "", "quorum"],

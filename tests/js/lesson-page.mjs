@@ -135,19 +135,20 @@ function connectSockets(server, delayMs) {
 export async function openLesson(context, { delayMs = () => 700, isLost = () => false } = {}) {
   const [browser, server, notices] = [fakeBrowser(context), new Server(), []];
   Object.assign(globalThis.document, {
+    querySelector: () => ({ value: "token" }),
     createElement: () => Object.assign(new EventTarget(), { toggleAttribute() {} }),
     getElementById: () => Object.defineProperty({}, "textContent", { set(text) { if (text) notices.push(text); } }),
   });
   connectSockets(server, delayMs);
   const travel = () => new Promise((resolve) => { setTimeout(resolve, delayMs()); });
 
-  async function fetch(url, { body }) {
+  context.mock.method(globalThis, "fetch", async (url, { body }) => {
     await travel();
     const state = server.act(JSON.parse(body));
     await travel();
     if (isLost()) throw new TypeError("no network");
-    return { ok: true, json: async () => state };
-  }
+    return Response.json(state);
+  });
 
   async function wait(ms) {
     for (let left = ms; left > 0; left -= 50) {
@@ -156,7 +157,7 @@ export async function openLesson(context, { delayMs = () => 700, isLost = () => 
     }
   }
 
-  const player = new Player(new Run({ steps: STEPS }, server.state, { token: "", fetch }));
+  const player = new Player(new Run({ steps: STEPS }, server.state));
   keepDrawn(() => player.prepare());
   flush();
   const terminal = await player.dock.loadTerminal();

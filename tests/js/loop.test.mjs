@@ -16,7 +16,7 @@ async function pressWhy(context, caption, response, view, meanwhile = () => {}) 
   Object.assign(globalThis.document, { cookie: "", body: { dataset: { ws: "/ws/lab/a?k=b", view } }, querySelector: () => ({}), getElementById: () => notice });
   context.mock.method(globalThis, "fetch", async (url, { body }) => {
     done.push(`asks about ${JSON.parse(body).about}`);
-    return { ok: true, status: 200, json: async () => response };
+    return Response.json(response);
   });
   const lab = { inputs: new InputQueue(), store: { past: { at: null }, table: () => ({}) } };
   const loop = new Loop({ lab, actions: { explainCaption: () => done.push("opens the causes") } });

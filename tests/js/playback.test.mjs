@@ -14,7 +14,7 @@ const flushPromises = () => new Promise(setImmediate);
 /** Start a test of checks with some results. `played` names those in which something happens. */
 async function startTest(context, results, played, { isMotionReduced = false, recording = RECORDING, slowdown = 1, graded = [], job = Promise.resolve() } = {}) {
   const { advance } = fakeBrowser(context);
-  Object.assign(globalThis, { matchMedia: () => ({ matches: isMotionReduced }), fetch: async () => ({ json: async () => recording }) });
+  Object.assign(globalThis, { matchMedia: () => ({ matches: isMotionReduced }), fetch: async () => Response.json(recording) });
   const checks = Object.entries(results).map(([id, passed]) => ({ id, passed }));
   const challenge = { tests: 0, checks, played, staged: played, graded, passed: checks.every(({ passed }) => passed), final_scene: "a" };
   const playback = new Playback({ challenge, run: { state: {}, phase: { slowdown } }, act: async () => ({}), requests: { waitForJob: () => job.then(() => (challenge.tests += 1)) } });
@@ -128,7 +128,7 @@ test("a pass ends on the working shop, and not on the failures from earlier trie
 /** Load a page whose challenge has already been tested. */
 function reload(context, passed, { hasCurrentTest = true, recording = RECORDING } = {}) {
   fakeBrowser(context);
-  Object.assign(globalThis, { matchMedia: () => ({ matches: false }), fetch: async () => ({ json: async () => recording }) });
+  Object.assign(globalThis, { matchMedia: () => ({ matches: false }), fetch: async () => Response.json(recording) });
   const challenge = { checks: [{ id: "a", passed: true }, { id: "b", passed }], passed, final_scene: "a" };
   return new Playback({ challenge, hasCurrentTest, run: { state: {} }, requests: { waitForJob: async () => {} } });
 }

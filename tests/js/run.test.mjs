@@ -3,6 +3,8 @@ import { test } from "node:test";
 
 import { Run } from "../../static/js/pages/lesson/run.ts";
 
+globalThis.document = { querySelector: () => ({ value: "token" }) };
+
 const LESSON = {
   steps: [
     { id: "friday", say: { text: [], light: ["worker-3"] } },
@@ -15,16 +17,12 @@ const stateAt = (step, phase, more = {}) => ({ at: `${step}/${phase}`, step, pha
 
 function a_run(state, ...answers) {
   const sent = [];
-  const run = new Run(LESSON, state, {
-    token: "t",
-    fetch: async (url, { body }) => {
-      sent.push(JSON.parse(body));
-      const answer = answers.shift();
-      if (!answer) throw new TypeError("no network");
-      return { ok: answer.status === undefined, status: answer.status ?? 200, json: async () => answer.body ?? answer };
-    },
-  });
-  return [run, sent];
+  globalThis.fetch = async (url, { body }) => {
+    sent.push(JSON.parse(body));
+    const answer = answers.shift();
+    return Response.json(answer.body ?? answer, { status: answer.status });
+  };
+  return [new Run(LESSON, state), sent];
 }
 
 test("an act names the place that it is about, and the page shows what the server says", async () => {
@@ -59,7 +57,7 @@ test("what is refused is told and not sent again", async () => {
   assert.equal(await run.act("back", { step: "friday" }), null);
 
   assert.equal(sent.length, 1);
-  assert.deepEqual(run.refused, refused);
+  assert.equal(run.problem, "too frequent");
 });
 
 test("a server that cannot be reached is asked again", async () => {
@@ -70,6 +68,18 @@ test("a server that cannot be reached is asked again", async () => {
   assert.equal(sent.length, 2);
   assert.equal(run.isOut, false);
   assert.equal(run.place, "plug/predict");
+});
+
+test("a server error is shown, and the drafts that it hit go again before the next action", async ({ mock }) => {
+  mock.method(globalThis, "setTimeout", (resume) => resume());
+  const [run, sent] = a_run(stateAt("friday", "say"), ...Array(3).fill({ status: 500 }), {}, stateAt("plug", "predict"));
+
+  await run.act("keep", { files: { "web.yaml": "kind: Pod" } });
+  assert.match(run.problem, /couldn’t finish/);
+  await run.act("next");
+
+  assert.deepEqual(sent.slice(3), [sent[0], { ...sent[4], do: "next" }]);
+  assert.equal(run.problem, "");
 });
 
 test("lit is what is spoken of, what is to be used, or what the stop is about", () => {

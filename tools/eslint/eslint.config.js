@@ -9,6 +9,7 @@ import { importCycles } from "./import-cycles.js";
 import { importOrder } from "./import-order.js";
 
 const TYPESCRIPT = ["**/*.ts", "**/*.tsx"];
+const USE_CLIENT = "Send requests through core/requests.ts.";
 const legacy = readFileSync(new URL("legacy.txt", import.meta.url), "utf8").trim().split("\n");
 
 export default [
@@ -22,5 +23,13 @@ export default [
   },
   ...typescript.configs.recommended.map((config) => ({ ...config, files: TYPESCRIPT })),
   { files: ["static/js/**/*.{js,ts,tsx}"], plugins: { local: { rules: { "import-order": importOrder, "import-cycles": importCycles } } }, rules: { "local/import-order": "error" } },
+  {
+    files: ["static/js/**/*.{js,ts,tsx}"],
+    ignores: ["static/js/core/requests.ts"],
+    rules: {
+      "no-restricted-globals": ["error", ...["fetch", "XMLHttpRequest"].map((name) => ({ name, message: USE_CLIENT }))],
+      "no-restricted-properties": ["error", ...["window", "globalThis", "self"].map((object) => ({ object, property: "fetch", message: USE_CLIENT }))],
+    },
+  },
   { files: ["static/js/pages/lesson/**/*.{ts,tsx}"], rules: { "local/import-cycles": "error" } },
 ];

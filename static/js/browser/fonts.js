@@ -1,5 +1,7 @@
 // Lends the site's Korean font to a page's frame, for computers that have none.
 
+import { request } from "../core/requests.ts";
+
 const FAMILY = "Pretendard Variable";
 /** The @font-face rules that each page has been given. */
 const lent = new WeakMap();
@@ -19,7 +21,7 @@ export function lendFont(page, text) {
     const [family, source, weight, unicodeRange] = ["font-family", "src", "font-weight", "unicode-range"].map((name) => rule.style.getPropertyValue(name));
     if (!family.includes(FAMILY) || lent.get(page).has(rule) || !covers(unicodeRange, codePoints)) continue;
     lent.get(page).add(rule);
-    fetch(new URL(source.match(/url\("?(.*?)"?\)/)[1], rule.parentStyleSheet.href))
+    request(new URL(source.match(/url\("?(.*?)"?\)/)[1], rule.parentStyleSheet.href))
       .then(async (response) => page.fonts.add(new FontFace(FAMILY, await response.arrayBuffer(), { weight, unicodeRange })))
       .catch(() => lent.get(page).delete(rule));
   }

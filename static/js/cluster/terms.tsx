@@ -1,7 +1,7 @@
 // Marks the glossary's terms in sentences and commands, so that a tooltip can explain them.
 
 import type { ComponentChildren, HTMLAttributes, VNode } from "preact";
-import { parts } from "../state/glossary.js";
+import { parts } from "../core/glossary.js";
 import { isName, withNames } from "../words.js";
 import { type Part, optionsOf } from "./docker-options.ts";
 import { unbrokenFlags } from "./flags.ts";

@@ -1,8 +1,6 @@
 // A lab's kubeconfigs: lists, creates and revokes them on the server.
 
-import { t } from "../words.js";
-
-const TIMEOUT_MS = 15_000;
+import { request } from "../core/requests.ts";
 
 export class Kubeconfigs {
   /** The server's latest listing, or null until it has loaded. */
@@ -23,9 +21,9 @@ export class Kubeconfigs {
   }
 
   async refresh() {
-    const request = ++this.#requests;
-    const listing = await (await this.#fetch("kubeconfigs")).json();
-    if (request !== this.#requests) return;
+    const turn = ++this.#requests;
+    const listing = await (await this.#request("kubeconfigs")).json();
+    if (turn !== this.#requests) return;
     this.listing = listing;
     if (!listing.keys.some((key) => key.file === this.#created?.file)) this.#created = null;
   }
@@ -47,14 +45,10 @@ export class Kubeconfigs {
 
   async #post(path) {
     if (!this.listing) await this.refresh();
-    return this.#fetch(path, { method: "POST", headers: { "X-CSRFToken": this.listing.csrf } });
+    return this.#request(path, { method: "POST", headers: { "X-CSRFToken": this.listing.csrf } });
   }
 
-  async #fetch(path, options) {
-    const url = this.getLab().address.replace("/ws", "").replace("?", `/${path}?`);
-    const response = await fetch(url, { ...options, signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => null);
-    if (response?.ok) return response;
-    const isExplained = response?.headers.get("Content-Type")?.startsWith("text/plain");
-    throw new Error(isExplained ? await response.text() : t("That didn’t work. Check your connection, and try again."));
+  #request(path, options) {
+    return request(this.getLab().address.replace("/ws", "").replace("?", `/${path}?`), options);
   }
 }

@@ -1,5 +1,7 @@
 // Modules that load on demand. After an update, the server no longer has the chunks that an open page asks for.
 
+import { exchange } from "./requests.ts";
+
 /** Wait for an `import()`. If it fails because this page is from an earlier release, reload the page. */
 export async function loadChunk<Module>(imported: Promise<Module>): Promise<Module> {
   try {
@@ -7,7 +9,7 @@ export async function loadChunk<Module>(imported: Promise<Module>): Promise<Modu
   } catch (error) {
     // An entry point's hash changes with any of its chunks. If it's still there, a reload wouldn't help.
     for (const { src } of document.querySelectorAll<HTMLScriptElement>("script[type=module]")) {
-      fetch(src, { method: "HEAD", cache: "no-store" }).then(
+      exchange(src, { method: "HEAD", cache: "no-store" }).then(
         ({ status }) => status === 404 && location.reload(),
         () => {},
       );

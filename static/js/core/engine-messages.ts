@@ -2,6 +2,7 @@
 // messages next to the output. Everything else imitates a real tool and stays as it is.
 
 import { language } from "../words.js";
+import { request } from "./requests.ts";
 
 /** A slow network must not delay the terminal. */
 const TIMEOUT_MS = 3_000;
@@ -17,8 +18,7 @@ export type Translate = (output: string, messages?: EngineMessage[]) => string;
 /** Return a function that translates the listed messages in some output into the reader's language. */
 export async function loadTranslator(): Promise<Translate> {
   if (language === "en") return (text) => text;
-  const response = await fetch(`/terminal/${language}.json`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-  if (!response.ok) throw new Error(response.statusText);
+  const response = await request(`/terminal/${language}.json`, { timeoutMs: TIMEOUT_MS });
   return translator((await response.json()).messages);
 }
 

@@ -1,16 +1,14 @@
 // Keeps the list of students on an exam's live page up to date.
 
+import { request } from "../core/requests.ts";
+
 const REFRESH_MS = 5_000;
-const TIMEOUT_MS = 20_000;
 
 const seats = document.getElementById("seats")!;
 const offline = document.getElementById("offline")!;
 let shown = "";
 
-async function load(): Promise<string> {
-  const response = await fetch("?refresh", { redirect: "error", signal: AbortSignal.timeout(TIMEOUT_MS) });
-  return response.ok ? response.text() : "";
-}
+const load = async (): Promise<string> => (await request("?refresh", { redirect: "error" })).text();
 
 async function refresh(): Promise<void> {
   const html = await load().catch(() => "");
@@ -26,5 +24,3 @@ async function refresh(): Promise<void> {
 }
 
 setTimeout(refresh, REFRESH_MS);
-
-export {};

@@ -1,5 +1,6 @@
 // Download slides: has a hidden player draw each stop, and saves them as a .pptx file. The server draws nothing.
 
+import { exchange } from "../core/requests.ts";
 import { saveFile } from "../export.js";
 import { language, t } from "../words.js";
 import { buildDeck } from "./deck.ts";
@@ -22,7 +23,7 @@ async function save(settings: HTMLFormElement): Promise<boolean> {
   if (!inputs.some(isEdited) && !("refused" in settings.dataset)) return true;
   const submitter = settings.querySelector<HTMLButtonElement>("[name=save]")!;
   const body = new FormData(settings, submitter);
-  if (!(await fetch(location.href, { method: "POST", body })).ok) {
+  if (!(await exchange(location.href, { body })).ok) {
     // The server's page says what's wrong.
     settings.requestSubmit(submitter);
     return false;

@@ -1,5 +1,6 @@
 // Opens a replay's player in a hidden frame, where it lists and draws slides instead of playing.
 
+import { request } from "../core/requests.ts";
 import { language } from "../words.js";
 import { PICTURE, SLIDE_FRAME, type SlideSource, type SlideWindow } from "./slide.ts";
 
@@ -9,7 +10,7 @@ const POLL_MS = 1_000;
 /** The player stays open until `use` is done. */
 export async function withPlayer(url: string, use: (source: SlideSource) => Promise<void> | void): Promise<void> {
   const src = `${url}?lang=${language}&theme=${document.documentElement.dataset.theme}`;
-  while ((await fetch(src, { method: "HEAD" })).status === RECORDING)
+  while ((await request(src, { method: "HEAD" })).status === RECORDING)
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   const frame = document.createElement("iframe");
   try {

@@ -1,7 +1,7 @@
 // The page's one tooltip, which explains any element that has a `data-term`.
 
 import { announce } from "../core/announce.ts";
-import { definitions, glossary } from "../state/glossary.js";
+import { definitions, glossary } from "../core/glossary.js";
 
 const HOVER_MS = 420;
 const LONG_PRESS_MS = 500;

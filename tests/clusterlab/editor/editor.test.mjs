@@ -8,7 +8,7 @@ import { test } from "node:test";
 const STATIC = new URL("../../../static/", import.meta.url);
 const readJson = (file) => JSON.parse(readFileSync(file, "utf8"));
 const { schemas, manifests } = readJson(process.env.EDITOR_TEST_DATA);
-globalThis.fetch = async (url) => ({ json: async () => schemas[basename(url, ".json")] });
+globalThis.fetch = async (url) => Response.json(schemas[basename(url, ".json")]);
 const [{ check }, { complete }, { explain }] = await Promise.all(["check", "complete", "explain"].map((name) => import(new URL(`js/workspace/editor/assist/${name}.ts`, STATIC))));
 
 const POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n";

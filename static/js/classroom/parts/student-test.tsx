@@ -4,8 +4,8 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { sleep } from "../../core/clock.ts";
 import { failedParts } from "../../cluster/failures.ts";
-import { fetchWhenReady } from "../../core/fetch-when-ready.ts";
 import { labUrl } from "../../core/lab.ts";
+import { waitFor } from "../../core/requests.ts";
 import { t } from "../../words.js";
 import type { Recording } from "../../core/frame-cursor.ts";
 import { Replay } from "../../workspace/replay/replay.ts";
@@ -34,7 +34,7 @@ export function StudentTest({ viewer, overlay }: { viewer: Viewer; overlay: Test
   useEffect(() => {
     const controller = new AbortController();
     const load = <Body,>(query = "") =>
-      fetchWhenReady<Body>(labUrl("test", viewer.room.address) + query, controller.signal);
+      waitFor<Body>(labUrl("test", viewer.room.address) + query, undefined, controller.signal);
 
     async function play(): Promise<void> {
       await sleep(viewer.delayMs());

@@ -1,10 +1,9 @@
 // The result of Check: a task's problems, or its preview and what to do next.
 
 import type { ComponentChildren, VNode } from "preact";
-import type { OnPlace } from "../../core/fetch-when-ready.ts";
 import { csrfToken } from "../../core/lab.ts";
 import { describePlace } from "../../core/queue-place.ts";
-import { waitFor } from "../../core/requests.ts";
+import { type OnPlace, waitFor } from "../../core/requests.ts";
 import { Button } from "../../ui/button.tsx";
 import { t } from "../../words.js";
 import styles from "./authoring.module.css";

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { fetchWhenReady } from "../../core/fetch-when-ready.ts";
+import { waitFor } from "../../core/requests.ts";
 import { pageData } from "../../core/lab.ts";
 import { Button } from "../../ui/button.tsx";
 import { t } from "../../words.js";
@@ -20,7 +20,7 @@ export function SheetWarnings(): VNode | null {
   useEffect(() => {
     if (!url) return;
     const controller = new AbortController();
-    fetchWhenReady<{ problems: Problem[] }>(url, controller.signal).then(
+    waitFor<{ problems: Problem[] }>(url, undefined, controller.signal).then(
       (result) => {
         // A problem without a line means that the check didn't finish, which is no reason to interrupt a class.
         const played = result.problems.filter(({ line }) => line);

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { VNode } from "preact";
+import { send } from "../../core/requests.ts";
 import { startPage } from "../../workspace/page.tsx";
 import { LessonWorkspace } from "../lesson/lesson-workspace.tsx";
 import { Player } from "../lesson/player.ts";
@@ -23,7 +24,7 @@ const isFrozen = signal(false);
 let loaded: { name: string; recording: Recording } | undefined;
 
 export async function loadLesson(name: string): Promise<Recording> {
-  if (loaded?.name !== name) loaded = { name, recording: await (await fetch(`${name}.json`)).json() };
+  if (loaded?.name !== name) loaded = { name, recording: await send(`${name}.json`) };
   return loaded.recording;
 }
 
@@ -59,7 +60,7 @@ function startPlayer(lesson: Lesson, state: RunState): Player {
       return page;
     },
   );
-  const run = new Run(lesson, state, { token: "", fetch: async () => new Response("{}") });
+  const run = new Run(lesson, state, async () => ({}));
   return new Player(run);
 }
 

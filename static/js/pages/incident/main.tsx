@@ -4,10 +4,10 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { sleep } from "../../core/clock.ts";
 import { Lab, type Watch } from "../../core/lab-client.ts";
-import { csrfToken, pageData } from "../../core/lab.ts";
+import { pageData } from "../../core/lab.ts";
 import { Button } from "../../ui/button.tsx";
 import { startTooltips } from "../../ui/tooltip.ts";
-import { because, t } from "../../words.js";
+import { t } from "../../words.js";
 import { Banner } from "../../workspace/banner.tsx";
 import { labAreas } from "../../workspace/lab/areas.tsx";
 import { LabSession } from "../../workspace/lab/session.ts";
@@ -18,10 +18,12 @@ import { Run } from "../lesson/run.ts";
 import styles from "../on-call/on-call.module.css";
 
 const STEP_MS = 400;
+/** Long enough to read the banner. */
+const REFUSED_STEP_MS = 3_000;
 /** The server would run the repair on hearing of a later hint. */
 const REPORTED_HINTS = 2;
 
-const run = new Run(pageData("lesson"), pageData("run"), { token: csrfToken() });
+const run = new Run(pageData("lesson"), pageData("run"));
 const { id, ws } = run.state.lab;
 Object.assign(document.body.dataset, { lab: id, ws });
 const reload = () => location.reload();
@@ -73,7 +75,7 @@ function advance(): Promise<unknown> | false {
 /** The server draws the result, and knows which lab the run is in. */
 async function play(): Promise<void> {
   while (!run.state.done && run.state.lab.id === id) {
-    await sleep(STEP_MS);
+    await sleep(run.refused ? REFUSED_STEP_MS : STEP_MS);
     await advance();
   }
   reload();
@@ -86,7 +88,7 @@ startPage(
     lab.store.isLocked = run.state.phase !== "do";
     return (
       <>
-        <Banner lab={lab} message={run.refused ? because(run.refused) : ""} />
+        <Banner lab={lab} message={run.problem} />
         <Screen />
       </>
     );

@@ -1,5 +1,7 @@
 // The pages for joining a class. They work without this script, which submits a complete code and waits for approval.
 
+import { exchange, request } from "../../core/requests.ts";
+
 const field = document.querySelector<HTMLInputElement>("#class-code");
 /** One Hangul character takes up to four keys, so a code typed that way waits for the button. */
 const isWhole = (text: string) => /^[a-z0-9]{6}$/i.test(text.replace(/[\s-]/g, ""));
@@ -8,7 +10,7 @@ field?.addEventListener("input", (event) => {
   if (!(event as InputEvent).isComposing && isWhole(field.value)) field.form!.requestSubmit();
 });
 document.getElementById("another-name")?.addEventListener("click", async () => {
-  const page = new DOMParser().parseFromString(await (await fetch(location.href)).text(), "text/html");
+  const page = new DOMParser().parseFromString(await (await request(location.href)).text(), "text/html");
   const name = page.querySelector<HTMLInputElement>("#name")?.value;
   if (name) document.querySelector<HTMLInputElement>("#name")!.value = name;
 });
@@ -18,8 +20,10 @@ const STILL_WAITING = 202;
 
 /** Reload the waiting page as soon as the request has an answer. Network and server errors aren't answers. */
 async function waitForApproval(): Promise<void> {
-  const response = await fetch(location.href, { method: "HEAD", redirect: "manual" }).catch(() => null);
-  if (response && response.status !== STILL_WAITING && response.status < 500) location.reload();
-  else setTimeout(waitForApproval, POLL_MS);
+  const response = await exchange(location.href, { method: "HEAD", redirect: "manual" }).catch(() => null);
+  const hasFailed = !response || response.status >= 500;
+  document.getElementById("offline")!.hidden = !hasFailed;
+  if (hasFailed || response.status === STILL_WAITING) setTimeout(waitForApproval, POLL_MS);
+  else location.reload();
 }
 if (document.getElementById("request-number")) setTimeout(waitForApproval, POLL_MS);

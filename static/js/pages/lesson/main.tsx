@@ -3,9 +3,9 @@
 import { flush } from "../../core/draw.ts";
 import "./styles.ts";
 import { startConnect } from "../../connect/button.js";
-import { csrfToken, pageData } from "../../core/lab.ts";
+import { pageData } from "../../core/lab.ts";
 import { startTooltips } from "../../ui/tooltip.ts";
-import { because, t } from "../../words.js";
+import { t } from "../../words.js";
 import { Banner } from "../../workspace/banner.tsx";
 import { startPage } from "../../workspace/page.tsx";
 import { startKeys } from "./keys.ts";
@@ -26,24 +26,14 @@ startPage(
     player.prepare();
     return (
       <>
-        <Banner
-          key={player.lab.address}
-          lab={player.lab}
-          message={
-            run.isOut
-              ? t("Connection lost. Reconnecting…")
-              : run.refused
-                ? because(run.refused)
-                : jobError(run.state.job_error)
-          }
-        />
+        <Banner key={player.lab.address} lab={player.lab} message={run.problem || jobError(run.state.job_error)} />
         <LessonWorkspace player={player} />
       </>
     );
   },
   () => player.isAsking,
 );
-const run = new Run(pageData("lesson"), pageData("run"), { token: csrfToken() });
+const run = new Run(pageData("lesson"), pageData("run"));
 startRecovery(run);
 const player: Player = new Player(run);
 

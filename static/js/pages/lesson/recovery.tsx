@@ -6,7 +6,7 @@ import { render, type VNode } from "preact";
 import { useState } from "preact/hooks";
 import { sleep } from "../../core/clock.ts";
 import { Button } from "../../ui/button.tsx";
-import { because, t } from "../../words.js";
+import { t } from "../../words.js";
 import styles from "./recovery.module.css";
 import type { Run } from "./run.ts";
 
@@ -53,7 +53,7 @@ function Recovery({ run, onClose }: { run: Run; onClose: () => void }): VNode {
           ? t("Your progress is saved.")
           : t("Your progress is saved. Reload the page, or skip this step if it happens again.")}
       </p>
-      {run.refused && <p>{because(run.refused)}</p>}
+      {run.refused && <p>{run.refused}</p>}
       <Button look="filled" onClick={() => location.reload()}>
         {t("Reload")}
       </Button>

@@ -1,19 +1,18 @@
 // A learner's run through a lesson. The server decides where they are, and the page only asks to move on.
 
 import { setShopName } from "../../browser/shop-sign.ts";
-import { sleep, wholeSeconds } from "../../core/clock.ts";
+import { wholeSeconds } from "../../core/clock.ts";
 import type { Watch } from "../../core/lab-client.ts";
-import type { Reason } from "../../core/lab.ts";
+import { type Options, type RequestError, send } from "../../core/requests.ts";
 import { tracked } from "../../core/signals.ts";
 import { newId } from "../../core/socket.ts";
+import { UnsavedRecords } from "../../core/unsaved-records.ts";
+import { because, t } from "../../words.js";
 import type { Text } from "../../workspace/text/sentences.ts";
 import type { Lesson, Phase, RunState, Step, Stop } from "./types.ts";
 
 /** Actions that only record the learner's work, so they still apply after the lesson has moved on. */
 export const RECORDS = ["ran", "saved", "keep"];
-/** Browsers reject keepalive requests of more than 64 KiB. */
-const KEEPALIVE_MAX = 16_000;
-const RESEND_MS = [400, 1_000, 2_000, 4_000];
 
 /** A task highlights what its `control:` acts on. These are the prefixes of those objects' names. */
 const CONTROL_TARGETS: Record<string, string> = {
@@ -47,10 +46,7 @@ const EMPTY_PHASE: Phase = {
 /** Most actions return the run's new state. One that leaves the lesson returns where to go. */
 export type Response = (Partial<RunState> & { to?: string }) | null;
 
-interface Options {
-  token: string;
-  fetch?: typeof fetch;
-}
+type Post = (url: string, body: object, options: Options) => Promise<Response>;
 
 export class Run {
   @tracked accessor lesson: Lesson;
@@ -59,9 +55,9 @@ export class Run {
   @tracked accessor asking = 0;
   /** Whether the server can't be reached. */
   @tracked accessor isOut = false;
-  /** Why the latest action was refused. */
-  @tracked accessor refused: Reason | null = null;
-  readonly token: string;
+  /** Why the latest action was refused or failed, or "". */
+  @tracked accessor refused = "";
+  readonly #unsaved = new UnsavedRecords();
   #queue: Promise<unknown> = Promise.resolve();
   /** For each lab and phase, how many of its goals and stops were reported to the server. */
   readonly #reports = new Map<string, number>();
@@ -69,12 +65,16 @@ export class Run {
   constructor(
     lesson: Lesson,
     state: RunState,
-    private readonly options: Options,
+    private readonly post: Post = send,
   ) {
     this.lesson = lesson;
     this.state = state;
-    this.token = options.token;
     setShopName(lesson.shop_name ?? "");
+  }
+
+  /** What the banner says about the latest action, or "". */
+  get problem(): string {
+    return this.isOut ? t("Connection lost. Reconnecting…") : this.refused;
   }
 
   /** STEP/PHASE. */
@@ -164,12 +164,12 @@ export class Run {
     const { at } = this.state;
     const response = this.#queue.then(() =>
       this.state.at === at || RECORDS.includes(action)
-        ? this.#post(JSON.stringify({ at: this.state.at, do: action, action_id: newId(), ...fields }))
+        ? this.#send({ at: this.state.at, do: action, action_id: newId(), ...fields })
         : null,
     );
     this.#queue = response.catch(() => null);
     this.asking += 1;
-    if (action !== "poll" && !RECORDS.includes(action)) this.refused = null;
+    if (action !== "poll" && !RECORDS.includes(action)) this.refused = "";
     return response.finally(() => {
       this.asking -= 1;
       this.isOut = false;
@@ -180,28 +180,20 @@ export class Run {
     return `${this.state.lab?.id} ${this.place}`;
   }
 
-  async #post(body: string): Promise<Response> {
-    const { fetch: send = fetch } = this.options;
-    const headers = { "Content-Type": "application/json", "X-CSRFToken": this.token };
-    for (let tries = 0; ; tries += 1) {
-      // With keepalive, an answer counts even if the page closes right after it.
-      const response = await send(this.state.url, {
-        method: "POST",
-        body,
-        headers,
-        keepalive: body.length < KEEPALIVE_MAX,
-      }).catch(() => null);
-      if (response?.ok) {
-        const state = await response.json();
-        if (state.at !== undefined) this.state = state;
-        return state;
-      }
-      if (response && response.status < 500) {
-        this.refused = (await response.json().catch(() => null))?.refused ?? { key: "message-malformed", params: {} };
-        return null;
-      }
-      this.isOut = true;
-      await sleep(RESEND_MS[Math.min(tries, RESEND_MS.length - 1)]);
+  async #send(body: { do: string; at: string; action_id: string }): Promise<Response> {
+    const { url } = this.state;
+    if (body.do !== "poll") await this.#unsaved.resend();
+    try {
+      const onOutage = () => (this.isOut = true);
+      const state = await this.post(url, body, { isRepeatable: true, outlivesPage: true, onOutage });
+      if (state?.at !== undefined) this.state = state as RunState;
+      return state;
+    } catch (problem) {
+      const error = problem as RequestError;
+      // Only this page has the drafts. The other records are about what the lab already holds.
+      if (body.do === "keep") this.#unsaved.keep(url, body, error);
+      this.refused = error.reason ? because(error.reason) : error.message;
+      return null;
     }
   }
 }

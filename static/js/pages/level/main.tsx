@@ -2,7 +2,7 @@
 
 import { effect, signal, untracked } from "@preact/signals";
 import type { VNode } from "preact";
-import { csrfToken, pageData } from "../../core/lab.ts";
+import { pageData } from "../../core/lab.ts";
 import { splitKey } from "../../state/commands.js";
 import { say } from "../../ui/notice.ts";
 import { startTooltips } from "../../ui/tooltip.ts";
@@ -28,7 +28,7 @@ import type { LevelData, PieceName } from "./types.ts";
 const { url, state, task, level } = pageData<{ url: string; state: AttemptState; task: Task; level: LevelData }>(
   "task-page",
 );
-const attempt = new Attempt(url, state, { token: csrfToken(), failed: say, isStage: true });
+const attempt = new Attempt(url, state, { failed: say, isStage: true });
 const labSession = followLab(attempt, task, copyToFile);
 
 const stage = signal<Level>();

@@ -1,8 +1,6 @@
 // Requests to the library's views (clusterlab/classroom/views/library.py).
 
-import { csrfToken } from "../../core/lab.ts";
-
-const TIMEOUT_MS = 20_000;
+import { exchange } from "../../core/requests.ts";
 
 export interface Problem {
   line: number;
@@ -20,15 +18,9 @@ export interface Answer extends Partial<Record<"error" | "text" | "version" | "t
 /** With fields, it's a POST. */
 export async function send(url: string, fields?: Record<string, string>): Promise<Answer> {
   const body = fields && new FormData();
-  for (const [key, value] of Object.entries({ ...fields, csrfmiddlewaretoken: csrfToken() })) body?.append(key, value);
+  for (const [key, value] of Object.entries(fields ?? {})) body?.append(key, value);
   try {
-    const response = await fetch(url, {
-      method: body ? "POST" : "GET",
-      body,
-      redirect: "manual",
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-      headers: { Accept: "application/json" },
-    });
+    const response = await exchange(url, { body, redirect: "manual", headers: { Accept: "application/json" } });
     return {
       ...(await response.json().catch(() => ({}))),
       status: response.type === "opaqueredirect" ? 401 : response.status,

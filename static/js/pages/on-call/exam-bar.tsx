@@ -2,7 +2,6 @@
 
 import { effect } from "@preact/signals";
 import { render } from "preact";
-import { csrfToken } from "../../core/lab.ts";
 import { say } from "../../ui/notice.ts";
 import { t } from "../../words.js";
 import { Attempt } from "../task/attempt.ts";
@@ -18,7 +17,7 @@ export interface Exam {
 }
 
 export function showExamBar({ url, state }: Exam): void {
-  const attempt = new Attempt(url, state, { token: csrfToken(), failed: say });
+  const attempt = new Attempt(url, state, { failed: say });
   effect(() => void (attempt.state.is_finished && location.replace(attempt.state.results_url)));
   // The dialog lists the tasks without commands, and this task's are stored by the investigation.
   effect(() => void (attempt.confirming && attempt.poll()));

@@ -1,21 +1,21 @@
 // An investigation's state on the server. Actions reach it once and in order, even across a lost connection.
 
-import { sleep } from "../../core/clock.ts";
-import { csrfToken } from "../../core/lab.ts";
+import { type RequestError, send } from "../../core/requests.ts";
 import { tracked } from "../../core/signals.ts";
+import { UnsavedRecords } from "../../core/unsaved-records.ts";
 import { say } from "../../ui/notice.ts";
 import { t } from "../../words.js";
 import type { State } from "./types.ts";
 
 const POLL_MS = 500;
-/** A whole class can be waiting for its instructor to reveal the cause. */
-const HELD_POLL_MS = 5_000;
-const RETRY_MS = 2_000;
+/** A whole class can be waiting for its instructor to reveal the cause, or for a failing server. */
+const SLOW_POLL_MS = 5_000;
 
 export class Investigation {
   @tracked accessor state: State;
   /** The actions that the server hasn't responded to, oldest first. */
   @tracked accessor pending: string[] = [];
+  readonly #unsaved = new UnsavedRecords();
   #queue: Promise<unknown> = Promise.resolve();
   #pollTimer = 0;
 
@@ -40,30 +40,29 @@ export class Investigation {
     this.#queue = sent;
     const isAccepted = await sent;
     this.pending = this.pending.slice(1);
-    this.#schedulePoll();
+    this.#schedulePoll(!isAccepted);
     return isAccepted;
   }
 
-  async #send(body: object): Promise<boolean> {
-    const headers = { "Content-Type": "application/json", "X-CSRFToken": csrfToken() };
-    for (; ; await sleep(RETRY_MS)) {
-      const request = fetch(`${this.url}/act`, { method: "POST", headers, body: JSON.stringify(body) });
-      const response = await request.catch(() => null);
-      const answer = await response?.json().catch(() => null);
-      if (response?.ok && answer) {
-        this.state = answer;
-        return true;
-      }
-      if (answer?.error || (response && !response.ok && response.status < 500)) {
-        say(answer?.error ?? t("The request failed. Check that you’re online and signed in, and try again."));
-        return false;
-      }
+  async #send(body: { do: string }): Promise<boolean> {
+    const url = `${this.url}/act`;
+    if (body.do !== "poll") await this.#unsaved.resend();
+    try {
+      const onOutage = () => say(t("Connection lost. Reconnecting…"));
+      // Each skip lets another minute pass.
+      this.state = await send(url, body, { isRepeatable: body.do !== "skip", onOutage });
+      return true;
+    } catch (problem) {
+      const error = problem as RequestError;
+      if (body.do === "record") this.#unsaved.keep(url, body, error);
+      say(error.message);
+      return false;
     }
   }
 
-  #schedulePoll(): void {
+  #schedulePoll(hasFailed = false): void {
     clearTimeout(this.#pollTimer);
     if (this.pending.length || !(this.isWaiting || this.state.phase === "held")) return;
-    this.#pollTimer = setTimeout(() => this.act("poll"), this.isWaiting ? POLL_MS : HELD_POLL_MS);
+    this.#pollTimer = setTimeout(() => this.act("poll"), this.isWaiting && !hasFailed ? POLL_MS : SLOW_POLL_MS);
   }
 }

@@ -4,7 +4,8 @@ import "../../../css/prose.css";
 import "../../../css/verdict.css";
 import { render, type VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { csrfToken, pageData } from "../../core/lab.ts";
+import { pageData } from "../../core/lab.ts";
+import { type RequestError, send } from "../../core/requests.ts";
 import { t } from "../../words.js";
 import { mainButton, written } from "../../workspace/text/prose.tsx";
 import { withoutTerms } from "../../workspace/text/underlines.ts";
@@ -23,17 +24,6 @@ const CONFLICT = 409;
 
 const main = document.getElementById("main")!;
 const page = pageData<{ questions: Question[]; offer: Offer | null }>("review");
-
-async function send({ lesson, step }: Question, choice: string): Promise<Question> {
-  const response = await fetch(main.dataset.answer!, {
-    method: "POST",
-    headers: { "Content-Type": "application/json", "X-CSRFToken": csrfToken() },
-    body: JSON.stringify({ lesson, step, choice }),
-  });
-  if (response.status === CONFLICT) location.reload();
-  if (!response.ok) throw new Error(`The server responded with ${response.status}.`);
-  return response.json();
-}
 
 function returnsIn(days: number | null): string {
   if (days === null) return t("You know this one");
@@ -66,11 +56,13 @@ function ReviewPage(): VNode {
   const question = questions.at(position);
 
   async function answer(choice: string): Promise<void> {
+    const { lesson, step } = question!;
     try {
-      const answered = await send(question!, choice);
+      const answered = await send<Question>(main.dataset.answer!, { lesson, step, choice });
       setQuestions((all) => all.map((each, i) => (i === position ? answered : each)));
       setFailures(0);
-    } catch {
+    } catch (problem) {
+      if ((problem as RequestError).status === CONFLICT) location.reload();
       setFailures((count) => count + 1);
     }
   }

@@ -1,29 +1,22 @@
 // The state of an attempt. The server owns it, including the clock, and the page polls for changes.
 
-import { sleep } from "../../core/clock.ts";
 import { InputQueue } from "../../core/input-queue.ts";
+import { type RequestError, send } from "../../core/requests.ts";
 import { tracked } from "../../core/signals.ts";
 import { newId } from "../../core/socket.ts";
-import { t } from "../../words.js";
+import { UnsavedRecords } from "../../core/unsaved-records.ts";
 import type { AttemptState, Check } from "./types.ts";
 
 const BUSY_POLL_MS = 600;
 const AWAY_POLL_MS = 3_000;
 const IDLE_POLL_MS = 15_000;
-const TIMEOUT_MS = 20_000;
 const CHECK_DELAY_MS = 1_200;
-/** A command's record gets this many tries. Later actions wait behind it, so it can't try forever. */
-const RECORD_TRIES_MAX = 10;
-/** Browsers reject keepalive requests of more than 64 KiB. */
-const KEEPALIVE_CHARS = 16_000;
 
 type Action = "flag" | "hint" | "check" | "reset" | "fast-forward" | "command" | "submit";
 /** These depend on the lab, so they wait for the input that came before them. */
 const LAB_ACTIONS: Action[] = ["check", "reset", "fast-forward", "submit"];
-type Answer = AttemptState | { mode?: undefined; error?: string } | null;
 
 interface Page {
-  token: string;
   failed(message: string): void;
   /** A survival level's stage tests a design when the learner asks, so nothing is checked in the background. */
   isStage?: boolean;
@@ -54,6 +47,7 @@ export class Attempt {
 
   readonly #url: string;
   readonly #page: Page;
+  readonly #unsaved = new UnsavedRecords();
   #queue = Promise.resolve(true);
   /** Counts actions, so that a slow poll can't undo one. */
   #actionCount = 0;
@@ -115,8 +109,16 @@ export class Attempt {
 
   async poll(): Promise<void> {
     const actionCount = this.#actionCount;
-    const answer = await this.#request("state");
-    if (answer?.mode && actionCount === this.#actionCount) this.#receive(answer);
+    try {
+      const state = await send<AttemptState>(`${this.#url}/state`);
+      this.isAway = false;
+      if (actionCount === this.#actionCount) this.#receive(state);
+    } catch (error) {
+      const { status, isRefusal } = error as RequestError;
+      this.isAway = !isRefusal;
+      // The attempt was deleted or moved to another device, or the learner signed out. The server's page explains that.
+      if ([404, 409].includes(status)) location.reload();
+    }
     this.#schedule();
   }
 
@@ -172,34 +174,28 @@ export class Attempt {
     return Math.min(IDLE_POLL_MS, secondsLeft * 1_000);
   }
 
-  async #request(path: "state" | "act", options?: RequestInit): Promise<Answer> {
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
-    const response = await fetch(`${this.#url}/${path}`, { signal, ...options }).catch(() => null);
-    this.isAway = !response || response.status >= 500;
-    if (!response || this.isAway) return null;
-    // The attempt was deleted or moved to another device, or the learner signed out. The server's page explains that.
-    if (path === "state" && [404, 409].includes(response.status)) location.reload();
-    return response.json().catch(() => null);
-  }
-
   async #send(action: Action, fields: object): Promise<boolean> {
     if (action === "check") await this.editor?.save();
     if (action === "submit" && this.editor && !(await this.editor.maySubmit())) return false;
     // Nobody repeats a command's record by hand. Its ID lets the server store it once.
     const isRecord = action === "command";
-    const body = JSON.stringify({ do: action, ...fields, ...(isRecord && { id: newId() }) });
-    const headers = { "Content-Type": "application/json", "X-CSRFToken": this.#page.token };
-    const post = () =>
-      this.#request("act", { method: "POST", body, headers, keepalive: body.length < KEEPALIVE_CHARS });
-    let answer = await post();
-    for (let tries = 1; isRecord && !answer && this.isAway && tries < RECORD_TRIES_MAX; tries++) {
-      this.#schedule();
-      await sleep(AWAY_POLL_MS);
-      answer = await post();
+    const body = { do: action, ...fields, ...(isRecord && { id: newId() }) };
+    const url = `${this.#url}/act`;
+    await this.#unsaved.resend();
+    try {
+      const onOutage = () => (this.isAway = true);
+      this.#receive(await send(url, body, { isRepeatable: isRecord, outlivesPage: true, onOutage }));
+      this.isAway = false;
+      return true;
+    } catch (problem) {
+      const error = problem as RequestError;
+      this.isAway = !error.isRefusal;
+      if (isRecord) this.#unsaved.keep(url, body, error);
+      // A command's record is refused if time has just run out, which the page shows anyway.
+      if (!isRecord || !error.isRefusal) this.#page.failed(error.message);
+      return false;
+    } finally {
+      this.#actionCount += 1;
     }
-    this.#actionCount += 1;
-    if (answer?.mode) this.#receive(answer);
-    else if (!isRecord) this.#page.failed(answer?.error ?? t("The server didn’t respond. Try again in a moment."));
-    return Boolean(answer?.mode);
   }
 }

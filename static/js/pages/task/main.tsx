@@ -2,7 +2,7 @@
 
 import { computed, effect, untracked } from "@preact/signals";
 import { render } from "preact";
-import { csrfToken, pageData } from "../../core/lab.ts";
+import { pageData } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
 import { say } from "../../ui/notice.ts";
 import { startTooltips } from "../../ui/tooltip.ts";
@@ -24,7 +24,7 @@ const LAST_SAVES_S = 5;
 
 const { url, state, task } = pageData<{ url: string; state: AttemptState; task: Task }>("task-page");
 const mentioned = namesIn(task);
-const attempt = new Attempt(url, state, { token: csrfToken(), failed: say });
+const attempt = new Attempt(url, state, { failed: say });
 const labSession = followLab(attempt, task);
 
 function areas(session?: LabSession): WorkspaceProps {

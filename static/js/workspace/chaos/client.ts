@@ -1,9 +1,8 @@
 // Talks to the chaos test's views (clusterlab/chaos/views.py).
 
 import { useEffect, useRef, useState } from "preact/hooks";
-import { fetchWhenReady } from "../../core/fetch-when-ready.ts";
-import { t } from "../../words.js";
 import type { Recording } from "../../core/frame-cursor.ts";
+import { request, waitFor } from "../../core/requests.ts";
 import type { Audience, Report } from "./report.ts";
 
 /** Polling starts quickly, and adapts to how often results arrive. Someone else may start a test at any time. */
@@ -36,15 +35,11 @@ export function useTests(url: string, audience?: Audience) {
     const { turn } = polling;
     let [latest, problem] = [known, ""];
     try {
-      const response = await fetch(`${url}&seen=${known?.version ?? ""}`, {
-        method,
-        headers: { "X-CSRFToken": known?.csrf ?? "" },
-      });
+      const headers = known ? { "X-CSRFToken": known.csrf } : undefined;
+      const response = await request(`${url}&seen=${known?.version ?? ""}`, { method, headers });
       if (response.status === 200) latest = await response.json();
-      else if (response.headers.get("Content-Type")?.startsWith("text/plain")) problem = await response.text();
-      else if (!response.ok) throw new Error(response.statusText);
-    } catch {
-      problem = t("The server didn’t respond. Check your connection and try again.");
+    } catch (error) {
+      problem = (error as Error).message;
     }
     if (turn !== polling.turn) return;
     setTests(latest);
@@ -70,5 +65,5 @@ export function useTests(url: string, audience?: Audience) {
 /** Wait for a worker to record a failure. */
 export function fetchRecording(url: string, report: Report, failure: string, signal: AbortSignal): Promise<Recording> {
   const address = url.replace("?", `/${report.id}/${report.failures.findIndex(({ id }) => id === failure)}?`);
-  return fetchWhenReady(address, signal);
+  return waitFor(address, undefined, signal);
 }

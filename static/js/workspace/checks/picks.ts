@@ -1,7 +1,6 @@
 // The checks that an instructor can pick. The server turns them into the task format (picked_checks.py).
 
-import type { OnPlace } from "../../core/fetch-when-ready.ts";
-import { send, waitFor } from "../../core/requests.ts";
+import { type OnPlace, send, waitFor } from "../../core/requests.ts";
 import { t } from "../../words.js";
 
 export interface Pick {

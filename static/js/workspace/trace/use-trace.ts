@@ -1,9 +1,8 @@
 // Loads a trace, and keeps it current. Only the server knows whether a forecast came true.
 
 import { useEffect, useState } from "preact/hooks";
-import { fetchWhenReady } from "../../core/fetch-when-ready.ts";
+import { waitFor } from "../../core/requests.ts";
 import type { Store } from "../../core/store.ts";
-import { t } from "../../words.js";
 import type { Trace } from "./steps.ts";
 
 const RELOAD_MS = 1_000;
@@ -29,8 +28,8 @@ export function useTrace(address: string, store: Store): Trace | undefined {
     const loading = new AbortController();
     const timer = setTimeout(
       async () => {
-        const fresh = await fetchWhenReady<Trace>(address, loading.signal).catch((): Trace => ({
-          error: t("The server didn’t respond. Check your connection and try again."),
+        const fresh = await waitFor<Trace>(address, undefined, loading.signal).catch((error): Trace => ({
+          error: error.message,
         }));
         if (loading.signal.aborted) return;
         // After a failed reload, the steps stay on screen with their marks, until the next action.

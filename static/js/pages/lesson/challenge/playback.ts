@@ -6,6 +6,7 @@ import { effect, untracked } from "@preact/signals";
 import { failedParts } from "../../../cluster/failures.ts";
 import { sleep } from "../../../core/clock.ts";
 import { prefersReducedMotion } from "../../../core/reduced-motion.ts";
+import { send } from "../../../core/requests.ts";
 import { tracked } from "../../../core/signals.ts";
 import { say } from "../../../ui/notice.ts";
 import { t } from "../../../words.js";
@@ -180,8 +181,7 @@ export class Playback {
   }
 
   #fetch(check: string): Promise<Recording | null> {
-    return fetch(`/lesson/${this.player.run.state.lesson}/recording/${encodeURIComponent(check)}?running`)
-      .then((response) => response.json())
-      .catch(() => null);
+    const url = `/lesson/${this.player.run.state.lesson}/recording/${encodeURIComponent(check)}?running`;
+    return send<Recording>(url).catch(() => null);
   }
 }

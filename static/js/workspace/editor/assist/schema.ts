@@ -1,6 +1,7 @@
 // Fetches the schemas of built-in kinds. Types use the notation of simulation/kube/api/schema/known_fields.py.
 
 import type { Document } from "yaml";
+import { send } from "../../../core/requests.ts";
 import { language } from "../../../words.js";
 
 export interface Field {
@@ -43,12 +44,10 @@ function load<File>(name: string): Promise<File | null> {
   if (!requests.has(name)) {
     requests.set(
       name,
-      fetch(`/schema/${language}/${name}.json`)
-        .then((response) => response.json())
-        .catch(() => {
-          setTimeout(() => requests.delete(name), RETRY_MS);
-          return null;
-        }),
+      send(`/schema/${language}/${name}.json`).catch(() => {
+        setTimeout(() => requests.delete(name), RETRY_MS);
+        return null;
+      }),
     );
   }
   return requests.get(name) as Promise<File | null>;

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 
+import { request } from "./requests.ts";
 import { language } from "../words.js";
 
 const SENTENCES_MAX = 1_000;
@@ -12,11 +13,7 @@ let defined = null;
 const marker = signal(null);
 const known = new Map();
 
-async function fetchTerms(query = "") {
-  const answer = await fetch(`/glossary/${language}.json${query}`);
-  if (!answer.ok) throw new Error(answer.statusText);
-  return answer.json();
-}
+const fetchTerms = async (query = "") => (await request(`/glossary/${language}.json${query}`)).json();
 
 /** Return what each term means. It's fetched for the first tooltip, and again for the next if that failed. */
 export function definitions() {
