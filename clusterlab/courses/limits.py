@@ -30,8 +30,10 @@ EXAM_MINUTES_MAX = 1_440
 """An exam's time limit, before any extra time."""
 ATTEMPTS_MAX = 100
 """The highest limit on attempts that homework can have."""
-PROTECTION_DAYS_MAX = 14
-"""Days after it opens for which graded homework hides its answers, so that no course takes them from visitors for a term."""
+VISITOR_PROTECTION_DAYS = 14
+"""Days before a due date for which graded work hides its answers from visitors, so that no course takes them for a term."""
+ALERT_CLOSES_DAYS_BEFORE = 7
+"""Days before graded work opens from which its alerts are closed in On call."""
 CHECKS_MAX = 100
 """The highest limit on checks per attempt that homework can have."""
 ADDED_MINUTES_MAX = 60

@@ -32,15 +32,6 @@ def may_copy(assignment: Assignment, course: Course) -> bool:
     return own.issuperset(filter(registry.is_authored, assignment.items))
 
 
-def with_copies(name: str) -> set[str]:
-    """Return a task's name and the names of its copies, which its solution may still solve."""
-    return (
-        {name, *(each.name for each in AuthoredTask.objects.filter(copied_from=name))}
-        if name
-        else set()
-    )
-
-
 def find_originals(names: set[str]) -> dict[str, str]:
     """Return the task that each of these was copied from. A task that isn't a copy is its own original."""
     ids = [name.removeprefix(NAME_PREFIX) for name in names if registry.is_authored(name)]

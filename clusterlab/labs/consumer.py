@@ -37,7 +37,7 @@ from clusterlab.labs.protocol import (
     id_of,
     message_bucket,
     parse_frame,
-    refuse_diagnosis,
+    without_diagnosis,
 )
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
@@ -69,8 +69,11 @@ def find_link(lab: str, secret: str) -> Link | None:
 @in_thread
 def load_restrictions(link: Link) -> list[bool]:
     """Return whether a lab refuses its owner's kubectl buttons, and whether it refuses diagnoses."""
-    checks = (check_terminal_only, check_no_diagnosis)
-    return [any(reply for _, reply in each.send(Link, link=link)) for each in checks]
+    checks = (
+        (check_terminal_only, link.role == Link.OWNER),
+        (check_no_diagnosis, link.role != Link.EXAMINEE),
+    )
+    return [applies and any(e for _, e in each.send(Link, link=link)) for each, applies in checks]
 
 
 class LabConsumer(SequentialConsumer):
@@ -120,9 +123,7 @@ class LabConsumer(SequentialConsumer):
         try:
             link = await find_link(self.lab, query.get("k", [""])[0])
             self.is_terminal_only, self.is_protected = (
-                await load_restrictions(link)
-                if link and link.role == Link.OWNER
-                else (False, False)
+                await load_restrictions(link) if link and link.lab.is_from_task else (False, False)
             )
         except Refused as refused:
             await self.tell(build_farewell(refused.reason))
@@ -202,7 +203,7 @@ class LabConsumer(SequentialConsumer):
             await self._restart(id)
             return
         if self.is_protected:
-            refuse_diagnosis(message)
+            message = without_diagnosis(message)
         host_message = build_host_message(
             message, self.role, self.actor, self.name, self.is_terminal_only
         )

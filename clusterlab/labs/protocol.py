@@ -19,11 +19,12 @@ WITH_FILES = ("kubectl", "apply", "mirror", "save-file")
 check_terminal_only = Signal()
 """Sent with an owner's `link`. A receiver returns True if the lab refuses the buttons that run kubectl."""
 check_no_diagnosis = Signal()
-"""Sent with an owner's `link`. A receiver returns True if the lab refuses to say what's wrong."""
-DIAGNOSES = (
-    *("explain-scheduling", "permissions", "placement", "request", "why"),
-    *("pieces", "release", "turn-dial"),
+"""Sent with a `link`. A receiver returns True if the lab refuses to say what's wrong."""
+PLAIN_QUERIES = (
+    *examinee.QUERIES,
+    *("entry", "history", "kubectl", "moment", "new-app", "node", "object", "page", "subscribe"),
 )
+"""The queries that a protected lab answers. They report what's there, and not what's wrong with it."""
 
 
 class QuestionTooLarge(Refused):
@@ -87,12 +88,13 @@ def build_host_message(
     return converted
 
 
-def refuse_diagnosis(message: dict[str, Any]) -> None:
-    """Raise Refused if a message asks the lab for the cause of a problem."""
+def without_diagnosis(message: dict[str, Any]) -> dict[str, Any]:
+    """Return a message whose answer names no cause. Raise Refused if that's all that it asks for."""
     # A lab that started before its task was protected would run these commands.
     is_trace = str(message.get("line", "")).split()[:1] in (["request"], ["trace"])
-    if is_trace or message.get("ask") in DIAGNOSES:
+    if is_trace or ("ask" in message and message["ask"] not in PLAIN_QUERIES):
         raise Refused("homework-no-diagnosis")
+    return message | {"plain": True} if "ask" in message else message
 
 
 def _convert(message: dict[str, Any], role: str, actor: str, socket: str) -> Message:

@@ -14,7 +14,6 @@ from clusterlab.content.tasks.level import Disaster, LevelTry
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import GRADING, Job
 from clusterlab.labs.client_json import decode_json
-from clusterlab.lessons import solutions
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.loop import limits, results
 from clusterlab.loop.survival_report import describe_opening, describe_progress, describe_try
@@ -61,7 +60,7 @@ def play(request: HttpRequest, id: str, number: int) -> HttpResponse:
     owner, lab = f"person-{attempt.person_id}", row.link.lab_id
     # All parts come from one job.
     part, whole = move.part or 0, msgspec.structs.replace(move, part=move.part and 0)
-    text, is_protected = msgspec.json.encode(whole).decode(), bool(_why_protected(row))
+    text, is_protected = msgspec.json.encode(whole).decode(), bool(row.withheld.cause)
 
     def enqueue(name: str) -> Job:
         cutoff = msgspec.msgpack.encode(_find_cutoff(lab, move)).hex()
@@ -90,10 +89,6 @@ def _date_like_opening(row: AttemptTask, start: Snapshot) -> Snapshot:
     return Snapshot(msgspec.structs.replace(start.genesis, born_at=born_at), start.content)
 
 
-def _why_protected(row: AttemptTask) -> str:
-    return solutions.why_protected(row.attempt.person_id, row.task)
-
-
 def _require_open(row: AttemptTask, move: Move) -> None:
     actions.require_no_exam(row.attempt.person)
     if not attempts.is_on_stage(row):
@@ -104,7 +99,7 @@ def _require_open(row: AttemptTask, move: Move) -> None:
         raise actions.Refusal(gettext("This attempt has ended."))
     if row.link is None:
         raise actions.Refusal(gettext("This task's lab isn't ready yet. Try again in a moment."))
-    if move.do == "why" and (reason := _why_protected(row)):
+    if move.do == "why" and (reason := row.withheld.cause):
         raise actions.Refusal(reason, 403)
     if len(msgspec.json.encode(move)) > limits.LEVEL_MOVE_BYTES_MAX:
         raise actions.Refusal(

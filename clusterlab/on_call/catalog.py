@@ -11,7 +11,7 @@ from django.utils.translation import get_language, gettext
 from clusterlab.accounts.models import Person
 from clusterlab.content.alerts.registry import AlertInfo, list_alerts
 from clusterlab.lessons.pages.left_off import ALERT, Activity, NextStep, find_activities
-from clusterlab.on_call import class_rules, protection, selection
+from clusterlab.on_call import closed_alerts, selection
 from clusterlab.on_call.models import Investigation, Line
 from clusterlab.on_call.review import Review
 from clusterlab.practice import attempts
@@ -24,8 +24,7 @@ def load_reviews(person: Person | None) -> list[Review]:
     alerts = [each.name for each in list_alerts()]
     rows = Investigation.objects.filter(person=person, alert__in=alerts, task=None).defer("opening")
     lines = Prefetch("lines", Line.objects.defer("output", "shown"))
-    held = class_rules.list_unrevealed(person.pk) if person else ()
-    answered = rows.exclude(answer__isnull=True).exclude(pk__in=held).prefetch_related(lines)
+    answered = rows.exclude(answer__isnull=True).prefetch_related(lines)
     return [Review(each, list(each.lines.all())) for each in answered]
 
 
@@ -64,7 +63,7 @@ def _investigations(person: Person) -> QuerySet[Investigation]:
     # Every lesson page asks, and finding the closed alerts would be almost half of its work.
     if not rows.exists():
         return rows.none()
-    names = {each.name for each in list_alerts()} - protection.list_closed(person.pk)
+    names = {each.name for each in list_alerts()} - closed_alerts.list_closed(person.pk).keys()
     return rows.filter(alert__in=names)
 
 
@@ -113,14 +112,14 @@ def build_context(person: Person | None, offered: AlertInfo | None) -> dict[str,
     language, taught = get_language(), selection.taught_lessons(person)
     titles = {each.name: each.titles[language] for each in list_alerts()}
     rows = Investigation.objects.filter(person=person, alert__in=titles, task=None).defer("opening")
-    reviews = load_reviews(person)
-    found, closed = found_causes(reviews), protection.list_closed(person and person.pk)
-    reviews = [each for each in reviews if each.investigation.alert not in closed]
+    closed = closed_alerts.list_closed(person and person.pk)
+    reviews = [each for each in load_reviews(person) if each.investigation.alert not in closed]
+    found = found_causes(reviews)
     latest, unfinished = rows.last(), person and _find_open(_investigations(person))
     causes = [cause for alert in list_alerts() for cause in alert.causes]
     return {
         "offered": offered and titles[offered.name],
-        "hold": protection.explain() if offered and offered.name in closed else "",
+        "hold": closed.get(offered.name, "") if offered else "",
         "open": unfinished and _continue_alert(unfinished),
         "includes_all": latest and latest.includes_all,
         "covered": sum(selection.is_covered(each, taught) for each in causes),

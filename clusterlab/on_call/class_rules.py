@@ -1,10 +1,10 @@
 """Keeps an investigation under the control of its learner's class, like a lesson's run."""
 
-from django.db.models import F, Q
+from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext
 
-from clusterlab.classroom.live import diagnoses, lab_control, visits
+from clusterlab.classroom.live import lab_control, visits
 from clusterlab.classroom.models import Member
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.on_call.models import Investigation
@@ -27,11 +27,10 @@ def describe_hold(person_id: int) -> str:
     return f"{gettext(REASONS['lab-frozen' if member.room.frozen else 'lab-held'])}."
 
 
-def list_unrevealed(person_id: int) -> set[str]:
-    """Return the IDs of a learner's investigations whose reviews wait for their instructor to reveal the cause."""
-    members = Member.objects.filter(person=person_id, removed=False, copy=F("room__copies"))
-    handed = members.exclude(investigation="").select_related("room")
-    return {each.investigation for each in handed if diagnoses.is_cause_secret(each.room)}
+def is_handed_out(investigation: Investigation) -> bool:
+    """Return whether an investigation is the one that the learner's class gave them last."""
+    members = Member.objects.filter(person=investigation.person_id, investigation=investigation.pk)
+    return bool(members.exists())
 
 
 def mark_used(investigation: Investigation) -> None:

@@ -16,7 +16,6 @@ from clusterlab.content.alerts.judge import judge
 from clusterlab.content.alerts.opening import open_case
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.schema import ALERT_PREFIX
-from clusterlab.lessons import solutions
 from clusterlab.on_call import actions, labs
 from clusterlab.on_call.models import Investigation
 from clusterlab.on_call.review import REPAIR_HINT
@@ -72,9 +71,9 @@ def grade(row: AttemptTask, start: Snapshot, final: Snapshot) -> Grade:
 
 def count_hints(row: AttemptTask) -> int:
     """Return how many hints the assignment allows now."""
-    if row.attempt.mode == EXAM or solutions.why_hints_withheld(row.task):
+    if row.attempt.mode == EXAM or (withheld := row.withheld).hints:
         return 0
-    return PICTURE_HINT if solutions.why_withheld(row.attempt.person_id, row.task) else REPAIR_HINT
+    return PICTURE_HINT if withheld.solution else REPAIR_HINT
 
 
 def may_review(row: AttemptTask) -> bool:
@@ -82,7 +81,7 @@ def may_review(row: AttemptTask) -> bool:
     attempt = row.attempt
     assigned = coursework.hooks.find(attempt)
     return bool(attempt.finished_at) and not (
-        (assigned and assigned.hides_results) or solutions.why_withheld(attempt.person_id, row.task)
+        (assigned and assigned.hides_results) or row.withheld.solution
     )
 
 

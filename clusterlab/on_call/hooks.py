@@ -18,7 +18,7 @@ from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.texts import Text
 from clusterlab.content.variants import SEEDS
 from clusterlab.lessons.on_call_hooks import Finding
-from clusterlab.on_call import catalog, class_rules, graded, labs, protection, views
+from clusterlab.on_call import catalog, closed_alerts, graded, labs, views
 from clusterlab.on_call.models import Investigation
 from clusterlab.practice.models import AttemptTask
 from simulation.lab.lab import Lab
@@ -38,12 +38,12 @@ class Hooks:
 
     def list_recaps(self, person: Person, language: str) -> list[dict[str, Any]]:
         """Each cause leads to its latest review."""
-        closed = protection.list_closed(person.pk)
+        closed = closed_alerts.list_closed(person.pk)
         alerts = (each for each in list_alerts() if each.name not in closed)
         known = {(alert.name, each.name) for alert in alerts for each in alert.causes}
         latest: dict[tuple[str, str], Investigation] = {}
         answered = self.investigations_of([person.pk]).exclude(answer__isnull=True)
-        for each in answered.exclude(pk__in=class_rules.list_unrevealed(person.pk)).reverse():
+        for each in answered.reverse():
             latest.setdefault((each.alert, each.cause), each)
         return [_recap(each, language) for key, each in latest.items() if key in known]
 
@@ -83,8 +83,8 @@ class Hooks:
         return found.opening_snapshot if found else None
 
     def list_closed(self, person: Person) -> set[str]:
-        """See protection.py."""
-        return protection.list_closed(person.pk)
+        """See closed_alerts.py."""
+        return set(closed_alerts.list_closed(person.pk))
 
     def open_task_lab(self, row: AttemptTask) -> tuple[Lab, Callable[[], None]]:
         """See graded.py."""

@@ -9,7 +9,7 @@ from clusterlab.accounts import visitors
 from clusterlab.content.alerts.registry import find_seed, load_case
 from clusterlab.content.week import registry
 from clusterlab.content.week.nights import find_setting
-from clusterlab.on_call import actions, class_rules, labs, protection
+from clusterlab.on_call import actions, class_rules, closed_alerts, labs
 from clusterlab.practice import shop_jobs, week_path
 from clusterlab.practice.actions import Refusal
 from clusterlab.practice.views import refusal_page
@@ -41,8 +41,8 @@ def _open_night(request: HttpRequest, name: str, shop: str) -> HttpResponse:
     """Start a night, or continue it if it's unfinished."""
     person, setting = visitors.get_person(request), find_setting(name)
     assert person is not None and setting is not None
-    if setting.night.alert in protection.list_closed(person.pk):
-        return refusal_page(request, Refusal(protection.explain(), 403))
+    if reason := closed_alerts.list_closed(person.pk).get(setting.night.alert):
+        return refusal_page(request, Refusal(reason, 403))
     unfinished = person.investigations.filter(night=name, answer__isnull=True).exclude(link=None)
     if id := unfinished.values_list("pk", flat=True).last():
         return redirect("investigation", id)

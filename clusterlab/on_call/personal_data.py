@@ -4,7 +4,7 @@ from typing import Any
 
 from clusterlab.accounts.models import Person
 from clusterlab.accounts.ownership import Relation, declare
-from clusterlab.on_call import class_rules, graded, protection
+from clusterlab.on_call import closed_alerts, graded
 from clusterlab.on_call.models import Investigation
 from clusterlab.runtime.models import Lab
 
@@ -24,7 +24,7 @@ def export_investigations(person: Person) -> list[dict[str, Any]]:
 
     One whose review the person can't open is left out, because its commands and its answer would.
     """
-    closed, held = protection.list_closed(person.pk), class_rules.list_unrevealed(person.pk)
+    closed = closed_alerts.list_closed(person.pk)
     return [
         {
             "alert": each.alert,
@@ -39,6 +39,6 @@ def export_investigations(person: Person) -> list[dict[str, Any]]:
                 each.lines.values("at", "prompt", "text", "output", "shown", "is_undone")
             ),
         }
-        for each in person.investigations.defer("opening").exclude(pk__in=held)
+        for each in person.investigations.defer("opening")
         if (graded.may_review(each.task) if each.task else each.alert not in closed)
     ]

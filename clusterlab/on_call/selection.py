@@ -6,7 +6,7 @@ from typing import NamedTuple
 from clusterlab.accounts.models import Person
 from clusterlab.content.alerts.registry import CauseInfo, list_alerts
 from clusterlab.content.week.registry import all_days
-from clusterlab.on_call import protection
+from clusterlab.on_call import closed_alerts
 from clusterlab.on_call.models import Investigation
 from clusterlab.practice import week_path
 
@@ -46,7 +46,7 @@ def _list_offered(person: Person, wish: Wish) -> dict[tuple[str, str], CauseInfo
     """Return the causes that a learner has been taught or has asked for."""
     taught = taught_lessons(person) | {wish.lesson}
     offered: dict[tuple[str, str], CauseInfo] = {}
-    closed = protection.list_closed(person.pk)
+    closed = closed_alerts.list_closed(person.pk)
     for alert in (each for each in list_alerts() if each.name not in closed):
         causes = [each for each in alert.causes if wish.includes_all or is_covered(each, taught)]
         # The list of alerts says which ones need other lessons, so choosing one of those asks for it.

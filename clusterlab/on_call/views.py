@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import REFUSAL_FLAGS, admit_lab
+from clusterlab.content.alerts.as_task import name_task
 from clusterlab.content.alerts.registry import (
     AlertInfo,
     cause_for,
@@ -21,6 +22,7 @@ from clusterlab.content.alerts.registry import (
     load_case,
 )
 from clusterlab.content.variants import SEEDS
+from clusterlab.disclosure import withheld_from
 from clusterlab.jobs.models import Job
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.limits import LESSON_LABS_PER_HOUR
@@ -30,11 +32,11 @@ from clusterlab.on_call import (
     actions,
     catalog,
     class_rules,
+    closed_alerts,
     effects,
     graded,
     graph,
     labs,
-    protection,
     replays,
     selection,
     state,
@@ -102,8 +104,10 @@ def _start(request: HttpRequest, wish: selection.Wish, seed: int = 0) -> HttpRes
     picked = (
         (wish.alert, cause_for(wish.alert, seed)) if seed else selection.pick_cause(person, wish)
     )
-    if picked is None or wish.alert in protection.list_closed(person.pk):
-        return _show_alerts(request, 403, None, hold=protection.explain())
+    closed = closed_alerts.list_closed(person.pk)
+    if picked is None or wish.alert in closed:
+        reason = closed.get(wish.alert) or next(iter(closed.values()))
+        return _show_alerts(request, 403, None, hold=reason)
     alert, cause = picked
     seed = seed or find_seed(alert, cause)
     made = person.investigations.create(
@@ -134,9 +138,10 @@ def _find(request: HttpRequest, id: str) -> tuple[Investigation, bool]:
         person = visitors.get_person(request)
         if person is None or person.pk != found.person_id:
             raise Http404
-        if protection.is_closed(found):
-            raise Refusal(protection.explain(), 403)
-        return found, found.pk not in class_rules.list_unrevealed(person.pk)
+        withheld = withheld_from(person.pk, name_task(found.alert))
+        if withheld.solution and not class_rules.is_handed_out(found):
+            raise Refusal(withheld.solution, 403)
+        return found, not withheld.review
     if row.attempt.finished_at and graded.is_staff(request, row):
         return found, True
     if attempts.find_attempt(request, row.attempt_id).finished_at != row.attempt.finished_at:
@@ -173,8 +178,10 @@ def render_investigation(
         "lines": [state.describe_line(each) for each in found.lines.all()],
     }
     if (row := found.task) is None:
-        shared_url = reverse("shared-alert", args=[found.alert, found.seed])
-        page["share_url"] = request.build_absolute_uri(shared_url)
+        # The link leads to the same cause, in any browser.
+        if shows_review:
+            shared_url = reverse("shared-alert", args=[found.alert, found.seed])
+            page["share_url"] = request.build_absolute_uri(shared_url)
         return render(request, "on_call/investigation.html", {"page": page})
     assigned = coursework.hooks.find(row.attempt)
     if assigned is None:

@@ -16,7 +16,6 @@ from clusterlab.accounts.models import Person
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume, try_consume_as
 from clusterlab.labs.limits import ID_LENGTH_MAX
 from clusterlab.labs.threads import serialize_writes
-from clusterlab.lessons import solutions
 from clusterlab.practice import (
     attempts,
     check_limit,
@@ -70,8 +69,7 @@ def require_released(attempt: Attempt) -> None:
 def require_unprotected(row: AttemptTask) -> None:
     """Refuse to open a protected task in a free lab, which explains what's wrong as a last hint would."""
     # An alert's cause is its solution.
-    why = solutions.why_withheld if row.is_alert else solutions.why_protected
-    if reason := why(row.attempt.person_id, row.task):
+    if reason := row.withheld.solution if row.is_alert else row.withheld.cause:
         raise Refusal(f"{reason} {gettext('You can open this cluster after that.')}", 403)
 
 
@@ -133,9 +131,10 @@ def _apply(request: HttpRequest, attempt: Attempt, number: int, action: Action) 
 
 
 def _open_hint(row: AttemptTask) -> None:
-    if reason := solutions.why_hints_withheld(row.task):
-        raise Refusal(reason, 403)
-    protected = solutions.why_protected(row.attempt.person_id, row.task)
+    withheld = row.withheld
+    if withheld.hints:
+        raise Refusal(withheld.hints, 403)
+    protected = withheld.cause
     hints = check_limit.list_hints(row, coursework.hooks.find(row.attempt), bool(protected))
     # A hint that was opened before the protection began stays on record.
     if not protected or row.hints < len(hints):

@@ -19,7 +19,7 @@ from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks, describe_cost
 from clusterlab.content.tasks.level import is_level
 from clusterlab.content.tasks.schema import Task
-from clusterlab.lessons import solutions
+from clusterlab.disclosure import Withheld
 from clusterlab.practice import (
     check_limit,
     coursework,
@@ -229,13 +229,10 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
     with override(language):
         cost = describe_cost(row.task, grade) if has_help else None
         credit = assigned.describe_credit(row) if assigned else ""
-        withheld = solutions.why_withheld(attempt.person_id, row.task) if has_help else ""
-        # An exam that withholds the hints always withholds the solution too.
-        hints_withheld = withheld and solutions.why_hints_withheld(row.task)
-        protected = withheld and solutions.why_protected(attempt.person_id, row.task)
-        if protected:
+        withheld = row.withheld if has_help else Withheld()
+        if withheld.cause:
             grade = keep_symptoms(row.task, grade)
-        hints = check_limit.list_hints(row, assigned, bool(protected)) if has_help else []
+        hints = check_limit.list_hints(row, assigned, bool(withheld.cause)) if has_help else []
         attempts_note = assigned.describe_attempts(row.name) if assigned else ""
         if row.status == FAILED and row.graded_seq is None:
             lab_error = gettext(
@@ -265,9 +262,9 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         ),
         "lab": link and {"id": link.lab_id, "ws": f"/ws/lab/{link.lab_id}?k={link.secret}"},
         "lab_error": lab_error,
-        "hints": [] if hints_withheld else hints[: row.hints],
-        "hints_withheld": hints_withheld,
-        "last_hint_withheld": protected,
+        "hints": [] if withheld.hints else hints[: row.hints],
+        "hints_withheld": withheld.hints,
+        "last_hint_withheld": withheld.cause,
         "hints_left": len(hints[row.hints :]),
         "is_checking": shows_grading and row.status == PENDING,
         "checks_left": checks_left,
@@ -281,7 +278,7 @@ def state(attempt_task: AttemptTask, language: str) -> dict[str, Any]:
         "max_points": row.max_points,
         "credit": credit,
         "cost": cost,
-        "withheld": withheld,
+        "withheld": withheld.solution,
         "attempts_note": attempts_note,
     }
 

@@ -11,6 +11,7 @@ from clusterlab import clock
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.schema import ALERT_PREFIX, Task
+from clusterlab.disclosure import Withheld, withheld_from
 from clusterlab.runtime.models import Lab, Link
 from simulation.scenarios.runner import Snapshot
 
@@ -160,6 +161,11 @@ class AttemptTask(models.Model):
     def task(self) -> Task:
         """The stored variant."""
         return msgspec.convert(self.variant, Task)
+
+    @property
+    def withheld(self) -> Withheld:
+        """What its learner can't see of it now."""
+        return withheld_from(self.attempt.person_id, self.task)
 
     @property
     def is_alert(self) -> bool:

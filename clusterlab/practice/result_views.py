@@ -17,8 +17,8 @@ from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks, describe_cost
 from clusterlab.content.tasks.registry import all_tasks, listed_tasks
 from clusterlab.content.tasks.schema import ALERT, AUTHORED, TOPICS, Task
+from clusterlab.disclosure import disclose
 from clusterlab.labs.threads import wait_for_writes
-from clusterlab.lessons import solutions
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.practice import attempts, coursework, limits, shop_jobs, timing
 from clusterlab.practice.catalog_views import attempt_title
@@ -102,14 +102,14 @@ def _describe_job(attempt: Attempt, row: AttemptTask) -> dict[str, Any] | None:
 
 def _offer_solutions(person_id: int, tasks: list[AttemptTask], cards: list[dict[str, Any]]) -> None:
     """Mark the cards whose solutions are withheld, and record that the learner has seen the others."""
-    reasons = solutions.why_each_withheld(person_id, [row.task for row in tasks])
+    reasons = disclose(person_id, [row.task for row in tasks])
     for row, card, reason in zip(tasks, cards, reasons, strict=True):
-        card["withheld"] = reason
-        if reason and row.is_alert:
+        card["withheld"] = reason.solution
+        if reason.solution and row.is_alert:
             card |= {"has_lab": False, "review": ""}
-        elif reason and solutions.why_protected(person_id, row.task):
+        elif reason.cause:
             card |= task_card(row, hides_causes=True) | {"has_lab": False}
-    record_views([row for row, reason in zip(tasks, reasons, strict=True) if not reason])
+    record_views([row for row, reason in zip(tasks, reasons, strict=True) if not reason.solution])
 
 
 def record_views(rows: list[AttemptTask]) -> None:

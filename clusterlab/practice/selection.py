@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable
 from django.conf import settings
 
 from clusterlab.accounts.models import Person
+from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.tasks.registry import all_tasks, find_task, listed_tasks, new_seed
 from clusterlab.content.tasks.schema import BUNDLED, TOPICS, Task
 from clusterlab.practice import history, limits
@@ -69,7 +70,11 @@ def _take_turns(
 def pick_missed(attempt: Attempt) -> list[str]:
     """Return the tasks that lost the most points in an attempt."""
     scores = attempt.tasks.values_list("name", "points", "max_points")
-    lost = {name: points - most for name, points, most in scores if points not in (None, most)}
+    lost = {
+        name: points - most
+        for name, points, most in scores
+        if points not in (None, most) and name not in JOBS
+    }
     return sorted(lost, key=lost.__getitem__)[: limits.DRILL_TASKS]
 
 

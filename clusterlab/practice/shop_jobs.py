@@ -13,7 +13,7 @@ from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.tasks.registry import find_job
 from clusterlab.content.tasks.schema import Task
 from clusterlab.content.tasks.shop_file import SHOP_FILE, with_shop
-from clusterlab.lessons import solutions
+from clusterlab.disclosure import withheld_from
 from clusterlab.lessons.pages.left_off import (
     JOB,
     Activity,
@@ -55,9 +55,8 @@ def carry_over(person: Person, task: Task, wants_known: bool = False) -> Task:
     if task.job < 2:
         return task
     wins, earlier = list_wins(person), JOBS[: task.job - 1]
-    unsolved = [name for name in earlier if name not in wins]
-    needs_known = wants_known or earlier[-1] in unsolved
-    if needs_known and not solutions.why_courses_withhold(person.pk, unsolved):
+    needs_known = wants_known or earlier[-1] not in wins
+    if needs_known and not withheld_from(person.pk, task).files:
         return task
     return with_shop(task, next((wins[name] for name in reversed(earlier) if name in wins), ""))
 

@@ -14,7 +14,7 @@ from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.jobs.worker import OUTAGES
 from clusterlab.labs.protocol import check_no_diagnosis
 from clusterlab.labs.views import check_graded
-from clusterlab.lessons import on_call_hooks, solutions
+from clusterlab.lessons import on_call_hooks
 from clusterlab.practice import coursework, snapshots
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
 from clusterlab.runtime.labs import forks, lifecycle
@@ -64,7 +64,7 @@ def _open_lab(row: AttemptTask) -> tuple[Universe, Callable[[], None]]:
     universe = open_fresh_lab(row.task)
     if row.attempt.mode == EXAM:
         universe.sessions.state.is_exam = True
-    elif solutions.why_protected(row.attempt.person_id, row.task):
+    elif row.withheld.cause:
         universe.sessions.state.is_protected = True
     return universe, lambda: None
 
@@ -104,9 +104,11 @@ def is_homework(link: Link, **_: object) -> bool:
 
 @receiver(check_no_diagnosis)
 def is_protected(link: Link, **_: object) -> bool:
-    """Return whether a link opens the lab of a task that graded homework protects."""
-    rows = link.attempt_tasks.select_related("attempt")
-    return any(solutions.why_protected(row.attempt.person_id, row.task) for row in rows)
+    """Return whether a link opens the lab of a protected task. An instructor's visit has a private link."""
+    if link.is_private:
+        return False
+    rows = AttemptTask.objects.filter(lab=link.lab_id).select_related("attempt")
+    return any(row.withheld.cause for row in rows)
 
 
 def create_lab(snapshot: Snapshot, at: int) -> Lab:

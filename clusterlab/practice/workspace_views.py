@@ -10,7 +10,7 @@ from clusterlab.content.tasks.check_text import describe_required
 from clusterlab.content.tasks.schema import WEEK
 from clusterlab.content.tasks.survival import rules_of
 from clusterlab.content.week.registry import find_day
-from clusterlab.lessons import on_call_hooks, solutions
+from clusterlab.lessons import on_call_hooks
 from clusterlab.practice import attempts, coursework, shop_jobs, week_path
 from clusterlab.practice.level_data import describe_day, describe_level
 from clusterlab.practice.models import EXAM, PRACTICE
@@ -49,7 +49,7 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
             "origin": shop_jobs.describe_origin(task),
             "file": next(iter(task.definition.files), "") if opens_file else "",
             "has_chaos_test": attempt.mode == PRACTICE and rules_of(task.definition) is not None,
-            "is_protected": bool(solutions.why_protected(attempt.person_id, task)),
+            "is_protected": bool(current.withheld.cause),
             "is_assigned": assigned is not None,
             "homework_url": "" if assigned else coursework.hooks.homework_url(request, task.name),
         },

@@ -33,6 +33,7 @@ from simulation.lab.inspect.new_app import new_app_choices
 from simulation.lab.inspect.origin import describe_origin
 from simulation.lab.inspect.permissions import explain_permissions
 from simulation.lab.inspect.placement import explain_placement
+from simulation.lab.inspect.plain import remove_diagnoses
 from simulation.lab.inspect.pod import inspect_pod
 from simulation.lab.inspect.release_causes import explain_values
 from simulation.lab.inspect.releases import query_release
@@ -57,9 +58,12 @@ def answer(lab: Lab, question: dict[str, Any]) -> Any:
     if handler is None:
         raise Refused("question-unknown", ask=str(question.get("ask"))[:40])
     try:
-        return handler(lab, question)
+        found = handler(lab, question)
     except (KeyError, TypeError, ValueError) as problem:
         raise Refused("command-malformed", detail=str(problem)[:200]) from None
+    # The server asks for `plain` while a task is protected, which may begin after its lab has opened.
+    is_plain = question.get("plain") or lab.sessions.state.is_exam is True
+    return remove_diagnoses(question["ask"], found) if is_plain else found
 
 
 def _find_object(lab: Lab, query: dict[str, Any]) -> AnyObject:

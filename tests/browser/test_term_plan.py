@@ -20,17 +20,14 @@ ROSTER = "Called,Student ID\nStudent 01,20260001.0\nNickname,20260002.0"
 
 
 def check_practice_or_graded(page: Page) -> None:
-    protection, attempts = page.locator(".protection"), page.get_by_label("Attempts per task")
+    attempts = page.get_by_label("Attempts per task")
     page.get_by_label("Opening date").fill("2090-03-06")
-    expect(protection).to_contain_text("visitors until March 20, 2090")
     page.get_by_label("Due date", exact=True).fill("2090-03-10")
-    expect(protection).to_contain_text("visitors until March 10, 2090")
     expect(attempts).to_be_hidden()
     page.get_by_text("More options").click()
     expect(attempts).to_be_visible()
     page.locator("[name=purpose][value=practice]").check()
     expect(attempts).to_be_hidden()
-    expect(protection).to_be_hidden()
 
 
 def test_plan_a_term_and_undo_mistakes(visit):

@@ -54,7 +54,7 @@ def next_action(room: Classroom, sheet: Sheet, question: Question | None) -> str
         and diagnoses.is_chart(room, question)
     ):
         return "cause"
-    if room.alert and room.mode == Classroom.OWN:
+    if room.alert and (room.mode == Classroom.OWN or diagnoses.is_cause_secret(room)):
         return "diagnoses"
     if room.scene >= 0:
         return "wait"

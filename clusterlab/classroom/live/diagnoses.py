@@ -30,12 +30,11 @@ def is_chart(room: Classroom, question: Question | None) -> bool:
 
 
 def is_cause_secret(room: Classroom) -> bool:
-    """Return whether the class is investigating an alert or discussing its chart, and hasn't been told the cause."""
+    """Return whether the class has an alert whose cause it hasn't been told. A new hand-out or the end lifts that."""
     if not room.alert or room.ended_at:
         return False
-    is_under_way = room.mode == Classroom.OWN or room.asked == _key(room)
     revealed = Question.objects.filter(room=room, key=_key(room), stage=Question.DECIDED)
-    return is_under_way and not revealed.exists()
+    return not revealed.exists()
 
 
 def _key(room: Classroom) -> str:

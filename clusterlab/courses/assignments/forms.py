@@ -8,8 +8,9 @@ from django.conf import settings
 from django.utils.translation import gettext
 
 from clusterlab.authoring.registry import unchanged_copies
+from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.tasks.registry import all_tasks
-from clusterlab.courses import dates, limits
+from clusterlab.courses import limits
 from clusterlab.courses.assignments import content, reuse, rules
 from clusterlab.courses.form_fields import TitleField, day_field, number_field, with_error
 from clusterlab.courses.grades import categories, lesson_rules, scoring
@@ -23,7 +24,7 @@ from clusterlab.courses.models import (
     Course,
     LessonRecord,
 )
-from clusterlab.lessons import solutions
+from clusterlab.disclosure import public_solutions
 from clusterlab.practice.selection import pick_exam
 
 DEFAULT_TIMES = {"opens": time(0, 0), "due": time(23, 59)}
@@ -173,18 +174,6 @@ class AssignmentForm(forms.Form):
         kind = self["kind"].value()
         return str(kind) if kind in (TASKS, EXAM) else LESSONS
 
-    def protection(self) -> dict[str, object]:
-        """Return what the page needs to say when graded homework's protection ends. Times are local."""
-        times = {"now": dates.now(), "since": self.instance.graded_since or dates.now()}
-        return {
-            **{
-                name: f"{at.astimezone(self.course.zone):%Y-%m-%dT%H:%M}"
-                for name, at in times.items()
-            },
-            "days": limits.PROTECTION_DAYS_MAX,
-            "covers_visitors": not settings.OPEN_PRACTICE,
-        }
-
     def has_option_errors(self) -> bool:
         """Return whether a field under More options needs correcting."""
         return not {"late_penalty_percent", "attempts_max", "checks_max"}.isdisjoint(self.errors)
@@ -198,7 +187,7 @@ class AssignmentForm(forms.Form):
 
     def public_tasks(self) -> list[content.Item]:
         """Return the tasks whose solutions anyone can read."""
-        names = solutions.public_solutions(all_tasks())
+        names = public_solutions(all_tasks())
         names |= unchanged_copies(self.catalogs[TASKS], names)
         return [item for name, item in self.catalogs[TASKS].items() if name in names]
 
@@ -279,6 +268,12 @@ class AssignmentForm(forms.Form):
             self.add_error(picker, gettext("Select at least one lesson."))
         elif not items:
             self.add_error(picker, gettext("Select at least one task."))
+        elif self.cleaned_data.get("kind") == EXAM and not self.fields[picker].disabled:
+            message = gettext(
+                "“%(title)s” starts from an earlier job’s solution, so it can’t be on an exam. Assign it as homework."
+            )
+            for later in (each for each in items if each.name in JOBS[1:]):
+                self.add_error(picker, message % {"title": later.title})
 
     def _clean_moment(self, name: str, current: datetime | None) -> datetime | None:
         day = self.cleaned_data.get(f"{name}_day")

@@ -23,9 +23,9 @@ from clusterlab.courses.models import (
     LessonRecord,
     Student,
 )
+from clusterlab.disclosure import challenge_tasks
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.task_outcomes import HELPED, SOLUTION, SOLVED
-from clusterlab.lessons.solutions import challenge_tasks
 from clusterlab.practice import task_labs
 from clusterlab.practice.models import AttemptTask, SavedWork
 from clusterlab.practice.result_views import task_card

@@ -17,7 +17,7 @@ from clusterlab.courses.models import (
     Student,
     Submission,
 )
-from clusterlab.lessons.solutions import challenge_tasks
+from clusterlab.disclosure import challenge_tasks
 from clusterlab.practice.models import AttemptTask
 
 SAW_SOLUTION, CHANGED_DEVICE = gettext_noop("saw solution"), gettext_noop("changed device")

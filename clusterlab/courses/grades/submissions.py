@@ -141,7 +141,7 @@ def _add_score(submission: Submission, name: str, share: float, at: float) -> No
 
 def _add_failed_checks(submission: Submission, row: AttemptTask) -> None:
     # An alert can be answered without changing its lab.
-    has_work = row.graded_seq or row.is_alert
+    has_work = row.graded_seq or (row.is_alert and not first_tries.is_untouched_alert(row))
     if has_work and row.name not in submission.failed_checks and (grade := row.grade):
         failed = [name for name, check in grade.checks.items() if not check.passed]
         submission.failed_checks[row.name] = failed

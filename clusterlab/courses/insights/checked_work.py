@@ -20,6 +20,7 @@ from clusterlab.content.problems import InvalidContent
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.content.tasks.schema import Task
+from clusterlab.courses.insights.first_tries import IS_UNTOUCHED_ALERT
 from clusterlab.courses.models import LESSONS, Assignment, FirstTry, LessonRecord, Submission
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.challenge import Attempt
@@ -92,7 +93,8 @@ def _load_tasks(assignments: list[Assignment]) -> list[Exercise]:
     rows = AttemptTask.objects.filter(
         Q(attempt__mode=PRACTICE) | Q(attempt__finished_at__isnull=False),
         attempt__assigned__submission__in=submissions,
-    ).order_by("pk")
+    )
+    rows = rows.exclude(pk__in=rows.filter(IS_UNTOUCHED_ALERT)).order_by("pk")
     key = ("attempt__assigned__submission", "name", "pk")
     latest = rows.filter(
         Q(graded_seq__gt=0) | IS_ALERT, status=GRADED, is_held=False, points__lt=F("max_points")

@@ -3,7 +3,7 @@
 from contextlib import suppress
 
 import msgspec
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from clusterlab.content.tasks.causes import code_of
 from clusterlab.content.tasks.grader import Grade
@@ -12,6 +12,13 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge
 from clusterlab.practice.models import AttemptTask, SavedWork
 from clusterlab.runtime.labs import forks
+
+IS_UNTOUCHED_ALERT = Q(graded_seq=0, investigation__answer__has_key="is_automatic")
+
+
+def is_untouched_alert(row: AttemptTask) -> bool:
+    """Return whether an alert's time ran out before the student did anything."""
+    return bool(AttemptTask.objects.filter(IS_UNTOUCHED_ALERT, pk=row.pk).exists())
 
 
 def record_task(submission: Submission, row: AttemptTask, grade: Grade) -> None:

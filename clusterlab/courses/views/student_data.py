@@ -15,8 +15,8 @@ from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.schema import Task
 from clusterlab.courses.access import for_students, former_student
 from clusterlab.courses.assignments.student_summary import opened_grades
-from clusterlab.courses.assignments.withheld_solutions import explain_protection
 from clusterlab.courses.models import AssignedAttempt, Assignment, Student
+from clusterlab.disclosure import disclose
 from clusterlab.lessons.pages.review import collect_notes
 from clusterlab.on_call.personal_data import export_investigations
 from clusterlab.practice import attempts, shop_jobs, week_path
@@ -183,15 +183,14 @@ def _attempts(student: Student) -> list[dict[str, Any]]:
             finished_at=F("attempt__finished_at"),
         )
     )
-    names = {each["task"] for each in found}
-    protected = {name for name in names if explain_protection(student.person_id, name)}
-    for each in found:
+    withheld = disclose(student.person_id, [each["task"] for each in found])
+    for each, reasons in zip(found, withheld, strict=True):
         # Before a check's grade arrives, `checks` can still be a background grade.
         is_waiting = each["checks_used"] and each["status"] in (PENDING, FAILED)
         if each.pop("is_held") or is_waiting:
             each |= {"status": PENDING, "points": None, "checks": each["checked_result"]}
         variant = each.pop("variant")
-        if each["task"] in protected:
+        if reasons.cause:
             task = msgspec.convert(variant, Task)
             for key in ("checks", "checked_result"):
                 grade = msgspec.convert(each[key], Grade | None)

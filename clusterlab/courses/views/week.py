@@ -10,6 +10,7 @@ from django.views.decorators.http import require_safe
 from clusterlab.classroom.views.teach import lesson_row
 from clusterlab.courses.access import for_staff, refusal_page
 from clusterlab.courses.assignments import content
+from clusterlab.courses.assignments.withheld_solutions import list_settled
 from clusterlab.courses.grades import overview, scoring
 from clusterlab.courses.insights.mistakes import most_common
 from clusterlab.courses.models import LESSONS, TASKS, Assignment, Course, Staff
@@ -45,7 +46,7 @@ def show_week(request: HttpRequest, staff: Staff) -> HttpResponse:
         "minutes": sum(each["minutes"] or 0 for each in lessons),
         "days": {each.name: each.texts[language] for each in agenda.days(index)},
         "work": _describe_work(course, agenda.work(index)),
-        "mistake": next(iter(most_common(agenda.ended(index - 1))), None),
+        "mistake": next(iter(most_common(list_settled(agenda.ended(index - 1)))), None),
         "has_last_week": index - 1 in weeks,
         "open_classes": course.meetings.filter(room__isnull=False, room__ended_at=None),
     }

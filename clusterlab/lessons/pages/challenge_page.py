@@ -15,7 +15,7 @@ from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.hints import order_hints
 from clusterlab.content.tasks.schema import Task
-from clusterlab.lessons import solutions
+from clusterlab.disclosure import withheld_from
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, job_queue
 
@@ -41,12 +41,13 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         return _describe_broken(mistakes)
     text, view = task.texts[language], fill(lesson.structure.view_of(step), task)
     is_requested = attempt.saw_solution or attempt.has_passed
-    protected = solutions.why_protected(run.person_id, task, lesson)
+    reasons = withheld_from(run.person_id, task, lesson)
+    protected = reasons.cause
     hints = order_hints(task, language, attempt.grade, bool(protected))
-    no_hints = solutions.why_hints_withheld(task, lesson) or ("" if hints else protected)
+    no_hints = reasons.hints or ("" if hints else protected)
     commands = () if protected else chain(task.definition.solution, *task.definition.also)
     is_offered = is_requested or no_hints or attempt.hints >= len(hints)
-    withheld = solutions.why_withheld(run.person_id, task, lesson) if is_offered else ""
+    withheld = reasons.solution if is_offered else ""
     shown = keep_symptoms(task, attempt.grade) if protected else attempt.grade
     solution = {
         "text": [*text.solution.text, *text.solution.items],

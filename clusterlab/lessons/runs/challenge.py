@@ -20,7 +20,7 @@ from clusterlab.content.problems import InvalidContent
 from clusterlab.content.tasks.grader import CheckResult, Grade
 from clusterlab.content.tasks.registry import new_seed
 from clusterlab.content.tasks.schema import SHARED_CHECKS, Check, Task
-from clusterlab.lessons import solutions
+from clusterlab.disclosure import withheld_from
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import file_copies, job_queue, notes, run_labs
 from clusterlab.runtime.models import Pin
@@ -85,7 +85,7 @@ def get_task(run: Run, lesson: Lesson) -> Task:
 def may_reveal(run: Run, lesson: Lesson) -> bool:
     """Return whether the learner can open the solution now."""
     try:
-        return not solutions.why_withheld(run.person_id, get_task(run, lesson), lesson)
+        return not withheld_from(run.person_id, get_task(run, lesson), lesson).solution
     except InvalidContent:
         return False
 
@@ -93,7 +93,7 @@ def may_reveal(run: Run, lesson: Lesson) -> bool:
 def has_hints(run: Run, lesson: Lesson) -> bool:
     """Return whether the learner can open a hint now."""
     try:
-        return not solutions.why_hints_withheld(get_task(run, lesson), lesson)
+        return not withheld_from(run.person_id, get_task(run, lesson), lesson).hints
     except InvalidContent:
         return False
 

@@ -1,8 +1,5 @@
 /** The assignment form's choices: its lists' totals, and the buttons that select several items. */
 
-import { showProtectionEnd } from "./protection-end.ts";
-
-showProtectionEnd(document.querySelector(".assignment-fields .protection"));
 
 for (const picker of document.querySelectorAll(".assignment-fields .picker")) {
   const boxes = [...picker.querySelectorAll("input")];

@@ -14,9 +14,9 @@ from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.proof import open_task
 from clusterlab.content.tasks.schema import SCHOOL
 from clusterlab.courses.assignments.forms import AssignmentForm
+from clusterlab.disclosure import withheld_from
 from clusterlab.jobs import queues, worker
 from clusterlab.jobs.models import HEAVY
-from clusterlab.lessons.solutions import why_withheld
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage.retention import labs_expiring
 from simulation.kernel.meter import Meter, TooMuchWork
@@ -210,8 +210,9 @@ def test_a_copy_counts_as_public_until_its_solution_changes():
         ]
 
     assert is_public()
-    assert "hidden until" in why_withheld(
-        learner.student.person_id, registry.find_task(original, 1)
+    assert (
+        "hidden until"
+        in withheld_from(learner.student.person_id, registry.find_task(original, 1)).solution
     )
     author.edit({})
     assert not is_public()

@@ -16,7 +16,7 @@ from clusterlab.courses.grades import categories
 from clusterlab.courses.lifecycle import creation
 from clusterlab.courses.models import ASSISTANT, EXAM, LESSONS, TASKS, Adjustment, Course
 from clusterlab.courses.plan import sample
-from clusterlab.lessons.solutions import challenge_tasks
+from clusterlab.disclosure import challenge_tasks
 from tests.support.server.assignments import Planner
 from tests.support.server.courses import assign, enroll, staff_client
 

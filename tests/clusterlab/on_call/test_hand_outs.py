@@ -65,10 +65,12 @@ def where_cause_shows(student):
         student.url in student.client.get("/on-call").text,
         bool(on_call_hooks.on_call.list_recaps(person, "en")),
         "wrong-port" in str(export_investigations(person)),
+        "share_url" in student.client.get(student.url).text,
+        student.client.post("/on-call", {"alert": "cant-pay"}).status_code == 302,
     }
 
 
-@pytest.mark.parametrize("steps", [("next", "next"), ("mode",), ("copy",), ("end",)])
+@pytest.mark.parametrize("steps", [("next", "next"), ("mode", "next", "next"), ("copy",), ("end",)])
 def test_a_review_waits_until_the_cause_is_revealed_or_the_hand_out_ends(hall, steps):
     tern = enter(hall, "gold tern")
     assert tern.act("answer", object="Service/pay", fault="selector")["phase"] == "held"

@@ -67,7 +67,7 @@ startPage(
   () => (
     <>
       {desk.value && <Banner lab={desk.value.lab} />}
-      {isProjected.value && !alert.night && (
+      {isProjected.value && shareUrl && !alert.night && (
         <p class={styles.address}>{t("Try the same alert: {address}", { address: shareUrl })}</p>
       )}
       <Screen />

@@ -18,12 +18,15 @@ from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.courses import dates
 from clusterlab.courses.assignments.forms import AssignmentForm
-from clusterlab.courses.assignments.withheld_solutions import explain_protection
 from clusterlab.courses.lifecycle.creation import copy_course
 from clusterlab.courses.models import EXAM, FOR_GRADE, FOR_PRACTICE, TASKS, Assignment, Course
+from clusterlab.disclosure import withheld_from
+from clusterlab.labs.protocol import without_diagnosis
 from clusterlab.practice import attempts, task_labs
 from clusterlab.runtime.limits import PICTURE_TEXT_BYTES_MAX
 from clusterlab.runtime.messaging import publisher
+from clusterlab.runtime.models import Link
+from simulation.lab import queries
 from simulation.lab.commands.terminal import Kubectl
 from tests.support.server.assignments import (
     DAY_S,
@@ -45,6 +48,7 @@ ANSWERS = re.compile(
 )
 """Parts of the task's solution, its explanation and each check's last hint."""
 PARAMETER = re.compile(r"<(?:\w+:)?(\w+)>")
+ALERT = "alert:cant-pay"
 RULES = {"attempts_max": 3, "checks_max": 5, "hides_solutions": True}
 
 
@@ -158,31 +162,73 @@ def test_protection_covers_visitors_and_its_own_students_only(settings: Any) -> 
     settings.OPEN_PRACTICE = True
 
     assert is_protected(learner.client) and not is_protected()
-    course = learner.student.course
-    form = staff_client(course).get(f"{course.url}/assignments/new").text
-    assert "On this site, signed-out visitors can still read them" in form
 
 
-@pytest.mark.parametrize(("due_day", "last_day"), [(5, 5), (60, 15), (None, 15)])
-def test_protection_ends_when_due_or_two_weeks_after_opening(
-    clock: FakeClock, due_day: int | None, last_day: int
+def list_protected_days(clock: FakeClock, person: int | None, name: str = TASK) -> list[int]:
+    """Return the days, counting from 1, at whose noon a task's cause is withheld. The clock ends where it began."""
+    days = []
+    for day in range(1, 61):
+        clock.advance((day - 0.5) * DAY_S)
+        days += [day] * bool(withheld_from(person, name).cause)
+        clock.advance((0.5 - day) * DAY_S)
+    return days
+
+
+def between(first: int, last: int) -> list[int]:
+    return list(range(first, last + 1))
+
+
+@pytest.mark.parametrize("rules", [{"purpose": FOR_GRADE}, {"kind": EXAM, "hides_solutions": True}])
+def test_students_are_protected_from_saving_and_visitors_in_the_last_two_weeks(
+    clock: FakeClock, rules: dict[str, Any]
 ) -> None:
-    learner = graded(opens_at=dates.now() + timedelta(1))
-    Assignment.objects.update(due_at=due_day and dates.now() + timedelta(due_day))
-    assert is_protected(learner.client) and not is_protected()
-    clock.advance(last_day * DAY_S - 600)
-    assert is_protected(learner.client) and is_protected()
-    clock.advance(1_200)
-    assert not is_protected(learner.client) and not is_protected()
-
-
-def test_an_extension_prolongs_protection_for_that_student(clock: FakeClock) -> None:
-    learner = graded()
-    learner.assignment.adjustments.create(
-        student=learner.student, due_at=dates.now() + timedelta(3)
+    student = Learner(items=[TASK, ALERT], **rules).student.person_id
+    Assignment.objects.update(
+        opens_at=dates.now() + timedelta(20), due_at=dates.now() + timedelta(21)
     )
-    clock.advance(2 * DAY_S)
-    assert is_protected(learner.client) and not is_protected()
+
+    assert list_protected_days(clock, student) == between(1, 21)
+    assert list_protected_days(clock, None) == between(8, 21)
+    assert list_protected_days(clock, student, ALERT) == between(14, 21)
+    assert list_protected_days(clock, None, ALERT) == between(14, 21)
+
+
+def test_one_students_extension_protects_the_task_from_everyone(clock: FakeClock) -> None:
+    learner = graded(hides_solutions=True)
+    late, _ = enroll(learner.student.course)
+    extension = learner.assignment.adjustments.create(
+        student=late, due_at=dates.now() + timedelta(30)
+    )
+
+    assert list_protected_days(clock, learner.student.person_id) == between(1, 30)
+    assert list_protected_days(clock, None) == [1, *between(17, 30)]
+
+    extension.is_excused = True
+    extension.save()
+    assert list_protected_days(clock, learner.student.person_id) == [1]
+
+
+def test_homework_without_a_due_date_leaves_visitors_alone_after_two_weeks(
+    clock: FakeClock,
+) -> None:
+    student = graded().student.person_id
+    Assignment.objects.update(due_at=None)
+
+    assert list_protected_days(clock, student) == between(1, 60)
+    assert list_protected_days(clock, None) == between(1, 14)
+
+
+def test_a_reason_has_a_date_unless_it_would_point_at_an_exam() -> None:
+    soon = {"opens_at": dates.now() + timedelta(hours=1), "items": [TASK, ALERT]}
+    homework = graded(**soon).student.person_id
+    exam = Learner(kind=EXAM, hides_solutions=True, **soon).student.person_id
+
+    assert "closed until at least" in withheld_from(homework, ALERT).solution
+    assert withheld_from(exam, TASK) == withheld_from(homework, TASK)
+    assert not re.search(r"\d", str(withheld_from(exam, TASK)) + str(withheld_from(exam, ALERT)))
+
+    Assignment.objects.update(is_released=True)
+    assert not withheld_from(exam, TASK).solution
 
 
 @pytest.mark.parametrize("model", [Assignment, Course])
@@ -197,8 +243,8 @@ def test_protection_covers_a_copys_relatives_but_not_its_authors_preview() -> No
         AuthoredTask.objects.create(copied_from=e).name for e in (TASK, TASK, "")
     )
     student, author = graded(items=[copy]).student.person_id, Candidate().attempt.person_id
-    assert is_protected() and explain_protection(student, sibling)
-    assert not explain_protection(student, other) and not explain_protection(author, copy)
+    assert is_protected() and withheld_from(student, sibling).cause
+    assert not withheld_from(student, other).cause and not withheld_from(author, copy).cause
 
 
 def test_a_fix_in_the_third_of_four_hints_is_withheld_too() -> None:
@@ -272,8 +318,13 @@ def test_a_protected_lab_refuses_to_diagnose(is_student: bool) -> None:
     current = (learner.start() if is_student else Candidate()).open()
     link = current.row.link
     assert link is not None
-    for question in ({"ask": "request"}, {"ask": "why"}, {"ask": "line", "line": "request web"}):
-        answer = async_to_sync(first_answer)(link, question | {"id": "q1"})
+    watcher = Link.objects.create(lab=link.lab, role=Link.VIEWER)
+    for each, question in (
+        *((link, {"ask": name}) for name in ("request", "why", "download", "senders")),
+        (link, {"ask": "line", "line": "request web"}),
+        (watcher, {"ask": "why"}),
+    ):
+        answer = async_to_sync(first_answer)(each, question | {"id": "q1"})
         assert answer["reason"]["key"] == "homework-no-diagnosis"
     for route in ("chaos", "trace/1/0", "why", "rematch"):
         assert current.client.get(f"/lab/{link.lab_id}/{route}?k={link.secret}").status_code == 403
@@ -285,6 +336,18 @@ def test_a_protected_lab_refuses_to_diagnose(is_student: bool) -> None:
 
     Assignment.objects.update(purpose="")
     assert not task_labs.is_protected(link)
+
+
+def test_the_inspector_gets_no_diagnosis_from_a_protected_lab() -> None:
+    row = Candidate().open().row
+    lab = row.work.start_snapshot.thaw()
+    key = "{ns}/{app}".format(**row.task.variables)
+    question = {"ask": "object", "kind": "Service", "key": key}
+    assert "other-labels" in str(queries.answer(lab, question))
+
+    answer = queries.answer(lab, without_diagnosis(question | {"plain": False}))
+
+    assert "other-labels" not in str(answer) and answer["network"]["ready"]["count"] == 0
 
 
 def test_a_protected_survival_challenge_keeps_its_chaos_test() -> None:
@@ -331,6 +394,8 @@ def test_a_lab_that_began_before_the_protection_sends_no_causes(padding: int) ->
     link = earlier_practice().open().row.link
     tables = {"harm": {"node": {}}, "pod": {"web": {"name": "x" * padding}}}
     changes = [[name, "new", None, {}] for name in tables]
+    tables["call"] = {"web": {"cause": "policy"}}
+    changes.append(["call", "web", None, {"cause": "policy"}])
 
     async def relay():
         socket, received = await connect(link), []
@@ -350,5 +415,5 @@ def test_a_lab_that_began_before_the_protection_sends_no_causes(padding: int) ->
 
     frames = async_to_sync(relay)()
 
-    assert frames["snapshot"]["state"] == {"pod": tables["pod"]}
-    assert frames["delta"]["d"] == changes[1:]
+    assert frames["snapshot"]["state"] == {"pod": tables["pod"], "call": {"web": {"cause": ""}}}
+    assert frames["delta"]["d"] == [changes[1], ["call", "web", None, {"cause": ""}]]

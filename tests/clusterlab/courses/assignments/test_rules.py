@@ -14,11 +14,11 @@ from clusterlab.content.tasks.registry import school_problems
 from clusterlab.courses import dates, limits
 from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.assignments.rules import ALL_RULES, DEFAULT_RULES
-from clusterlab.courses.models import EXAM, LESSONS, TASKS, Adjustment
+from clusterlab.courses.models import EXAM, LESSONS, TASKS, Adjustment, Assignment
+from clusterlab.disclosure import withheld_from
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.progress import current_position
 from clusterlab.lessons.runs.task_outcomes import CHALLENGE, REVEALED
-from clusterlab.lessons.solutions import why_withheld
 from clusterlab.practice import limits as practice_limits
 from clusterlab.practice.models import FAILED
 from tests.support.server import learner as lessons
@@ -140,6 +140,8 @@ def test_a_private_window_gets_no_solution_during_an_exam():
     learner, stranger = Learner(kind=EXAM, minutes=30, hides_solutions=True).start(), Candidate()
     assert not sees_solution(stranger)
     assert not sees_solution(learner) and learner.row.solution_seen_at is None
+    assert not sees_solution(stranger)
+    Assignment.objects.update(is_released=True)
     assert sees_solution(stranger)
 
 
@@ -210,11 +212,11 @@ def test_rereading_old_results_is_flagged_even_after_the_week_is_shifted(clock, 
     assert "changed the opening date" in plan.client.get(f"{plan.course.url}/log").text
 
 
-def test_an_open_exam_withholds_solutions_before_start_without_revealing_its_tasks(clock):
+def test_an_exam_withholds_its_own_solutions_and_all_others_while_it_is_open(clock):
     opens_at = dates.now() + timedelta(hours=1)
     learner = Learner(kind=EXAM, minutes=30, hides_solutions=True, opens_at=opens_at)
     included, other = (Candidate(client=learner.client, task=name) for name in (TASK, OTHER))
-    assert sees_solution(included)
+    assert not sees_solution(included) and sees_solution(other)
     clock.advance(7_200)
     assert not sees_solution(included) and not sees_solution(other)
     clock.advance(30 * DAY_S)
@@ -235,7 +237,7 @@ def test_deciding_about_a_solution_takes_one_query(django_assert_num_queries):
     learner = Learner(hides_solutions=True).start()
     task = learner.row.task
     with django_assert_num_queries(1):
-        assert why_withheld(learner.student.person_id, task)
+        assert withheld_from(learner.student.person_id, task).solution
 
 
 def test_a_lessons_grade_shows_its_hints_and_its_solution(clock):

@@ -150,9 +150,9 @@ function Rules({ rules }: { rules: Rule[] }): VNode {
 export function RoutePanel({ kind, id }: Target): VNode {
   const { store } = useInspector();
   const { network } = useDetail<{
-    network: { rules: Rule[]; gateways: { key: string; exists: boolean; accepts: boolean }[] };
+    network: { rules: Rule[]; gateways?: { key: string; exists: boolean; accepts: boolean }[] };
   }>();
-  const attachments = network?.gateways.map(({ key, exists, accepts }) => {
+  const attachments = network?.gateways?.map(({ key, exists, accepts }) => {
     const gateway = exists ? <Link kind="Gateway" id={key} /> : <code>{key}</code>;
     if (accepts) return <p>{sentence(t("It’s attached to the {gateway} Gateway."), { gateway })}</p>;
     return (
@@ -190,7 +190,7 @@ export function RoutePanel({ kind, id }: Target): VNode {
 }
 
 interface GatewayDetail {
-  network: { served: boolean; routes: string[] };
+  network: { served?: boolean; routes: string[] };
   object: ApiObject<
     { gatewayClassName: string; listeners?: { protocol: string; port: number; hostname?: string }[] },
     { addresses?: { value: string }[] }
@@ -208,7 +208,7 @@ export function GatewayPanel({ kind, id }: Target): VNode {
       icon={<Door />}
       status={
         network && (
-          <Status level={network.served && network.routes.length ? "ok" : "warn"}>
+          <Status level={network.served !== false && network.routes.length ? "ok" : "warn"}>
             {many("{n} attached route", "{n} attached routes", network.routes.length)}
           </Status>
         )

@@ -1,0 +1,115 @@
+"""Decides what a person may see of an exercise: its solution, hints, cause, starting files and review.
+
+Every page, query, download and class asks `disclose`, and the server leaves out whatever it withholds. The apps that
+have a reason to withhold something, such as courses, register a rule.
+"""
+
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from django.conf import settings
+from django.utils.translation import gettext
+
+from clusterlab.content.lessons.loader import Lesson
+from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.registry import all_lessons
+from clusterlab.content.tasks.registry import is_listed
+from clusterlab.content.tasks.schema import BUNDLED, Task
+
+NOBODY = 0
+"""Stands for the ID of a visitor who has no Person yet."""
+
+
+class Withheld(NamedTuple):
+    """Why a person can't see each part of an exercise now, in the active language. "" means that they can."""
+
+    solution: str = ""
+    """Any run of an alert gives away a cause, so this closes an alert in On call, and an assigned one's review."""
+    cause: str = ""
+    """The last hint, and everything with which the lab or a failed check explains a problem."""
+    hints: str = ""
+    """Even the first hints."""
+    files: str = ""
+    """The known good files that it starts with, which solve the exercises before it."""
+    review: str = ""
+    """The review of an alert that a class has handed out."""
+
+    def merge(self, other: "Withheld") -> "Withheld":
+        """Return what either withholds. These reasons come first."""
+        return Withheld(*(mine or theirs for mine, theirs in zip(self, other, strict=True)))
+
+
+Rule = Callable[[int, set[str], str], dict[str, Withheld]]
+"""Takes a person's ID, some exercises' names, and the lesson whose challenge is meant, if any. Returns by name.
+
+A challenge that isn't also a task has the name "".
+"""
+_RULES: list[Rule] = []
+
+
+def rule(function: Rule) -> Rule:
+    """Register a reason to withhold something."""
+    _RULES.append(function)
+    return function
+
+
+def disclose(
+    person_id: int | None, exercises: Sequence[Task | str], lesson: Lesson | None = None
+) -> list[Withheld]:
+    """Return what a person can't see of some exercises, given as tasks or by name. Pass `lesson` for its challenge."""
+    names = [_shared_task(lesson) if lesson else _name(each) for each in exercises]
+    # A job's solution is a whole shop, and so is the file that it starts with.
+    earlier = {name: JOBS[: JOBS.index(name)] if name in JOBS else () for name in names}
+    found = dict.fromkeys((*names, *(e for each in earlier.values() for e in each)), Withheld())
+    for each in _RULES:
+        for name, withheld in each(
+            person_id or NOBODY, set(found), lesson.name if lesson else ""
+        ).items():
+            found[name] = found[name].merge(withheld)
+
+    def decide(exercise: Task | str, name: str) -> Withheld:
+        before = next(filter(None, (found[each].solution for each in earlier[name])), "")
+        site = _site_reason(exercise) if isinstance(exercise, Task) else ""
+        return Withheld(site).merge(found[name]).merge(Withheld(before, files=before))
+
+    return list(map(decide, exercises, names))
+
+
+def withheld_from(
+    person_id: int | None, exercise: Task | str, lesson: Lesson | None = None
+) -> Withheld:
+    """Return `disclose` for one exercise."""
+    return disclose(person_id, [exercise], lesson)[0]
+
+
+def public_solutions(tasks: dict[str, Task]) -> set[str]:
+    """Return the names of the tasks whose solutions a visitor can read unless an assignment withholds them."""
+    in_lessons = challenge_tasks()
+    return {
+        name
+        for name, task in tasks.items()
+        if (is_listed(task) or name in in_lessons) and not _site_reason(task)
+    }
+
+
+def challenge_tasks() -> dict[str, list[str]]:
+    """Return the names of the lessons that use a task as their challenge, by the task's name."""
+    found: dict[str, list[str]] = {}
+    for lesson in all_lessons().values():
+        if name := _shared_task(lesson):
+            found.setdefault(name, []).append(lesson.name)
+    return found
+
+
+def _name(exercise: Task | str) -> str:
+    return exercise if isinstance(exercise, str) else exercise.name
+
+
+def _shared_task(lesson: Lesson) -> str:
+    step = lesson.structure.challenge_step
+    return step.challenge.task if step and step.challenge else ""
+
+
+def _site_reason(task: Task) -> str:
+    is_hidden = settings.HIDE_SOLUTIONS and task.source == BUNDLED
+    return str(gettext("Solutions are turned off on this site.")) if is_hidden else ""
