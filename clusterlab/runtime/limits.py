@@ -395,3 +395,22 @@ READ_LINES_MAX = 1_000
 
 READ_LINE_BYTES_MAX = 2_000
 """The size of such a line. A longer one wouldn't fit on a slide."""
+
+NIGHTLY_BACKUPS_KEPT = 5
+"""Enough to undo on Monday a mistake from Friday. Each one can be nearly as large as the database."""
+
+UPDATE_BACKUPS_KEPT = 3
+"""Backups from before an update. A broken release is often followed by a fix or two before anyone goes back."""
+
+UPDATE_BACKUPS_KEPT_DAYS = 30
+"""Going back any later would lose too much work, and a backup still holds data that has been erased since."""
+
+BACKUP_SPARE_BYTES = 100 * 10**6
+"""Disk space that an automatic backup leaves free, so that the site can keep saving work while it's written."""
+
+BACKUP_FAILURE_SHOWN_S = 24 * 3_600
+"""How long a failed backup is reported. Each retry renews or clears the report."""
+
+TIMES_SAVED_TOGETHER_MAX = 25
+"""Labs whose time a host saves in one commit. Each commit waits for the disk, and a larger one would hold
+SQLite's write lock for too long."""

@@ -12,6 +12,7 @@ Each lab's share of a turn runs as a job (jobs.py). A job that takes too long is
 in later turns.
 """
 
+import contextlib
 import gc
 import logging
 import os
@@ -335,9 +336,18 @@ class Host(LabManager):
         if not self.storage.is_ready:
             return
         started = now_s = clock.monotonic()
+        if any(hosted.save_time_at <= now_s for hosted in due):
+            self._save_times()
         for hosted in sorted(due, key=lambda hosted: hosted.save_time_at):
             if hosted.id in self.labs and not hosted.is_stale and hosted.should_save(now_s):
                 self._run_isolated(hosted, partial(persistence.save_if_due, self.storage))
                 now_s = clock.monotonic()
                 if now_s - started > limits.STORE_S:
                     return
+
+    def _save_times(self) -> None:
+        current = (hosted for hosted in self.labs.values() if not hosted.is_stale)
+        # Storage logs an outage, and the times stay due.
+        with contextlib.suppress(DatabaseError):
+            for lab in persistence.save_times(self.storage, current):
+                del self.labs[lab]

@@ -1,6 +1,10 @@
 """Persistence of a hosted lab's state outside the journal: its time, pace, watch and checkpoints."""
 
+import heapq
+from collections.abc import Iterable
 from functools import partial
+
+from django.db import transaction
 
 from clusterlab import clock
 from clusterlab.runtime import limits, pacer
@@ -11,17 +15,41 @@ from clusterlab.runtime.storage.database import Storage
 
 
 def save_if_due(storage: Storage, hosted: HostedLab) -> None:
-    """Save whichever parts of a lab's state are due."""
+    """Save whichever of a lab's pace, lines and checkpoint are due."""
     if hosted.pace_changed:
         save_pace(storage, hosted)
     save_lines(storage, hosted)
-    now_s = clock.monotonic()
     if hosted.is_checkpoint_due():
         write_checkpoint(storage, hosted)
-        hosted.save_time_at = now_s + SAVE_TIME_PERIOD_S
-    elif now_s >= hosted.save_time_at:
-        storage.do(partial(archive.save_lab_time, hosted.id, hosted.epoch, hosted.universe.now))
-        hosted.save_time_at = now_s + SAVE_TIME_PERIOD_S
+        hosted.save_time_at = clock.monotonic() + SAVE_TIME_PERIOD_S
+
+
+def save_times(storage: Storage, labs: Iterable[HostedLab]) -> list[str]:
+    """Save the times that are due, or will be soon, in one commit, because each commit waits for the disk.
+
+    Return the labs that now belong to another host.
+    """
+    now_s = clock.monotonic()
+    soon_s = now_s + SAVE_TIME_PERIOD_S / 2
+    ready = (lab for lab in labs if lab.save_time_at <= soon_s and lab.store_at <= now_s)
+    batch = heapq.nsmallest(limits.TIMES_SAVED_TOGETHER_MAX, ready, lambda lab: lab.save_time_at)
+    if not batch:
+        return []
+    times = [(lab.id, lab.epoch, lab.universe.now) for lab in batch]
+    fenced = storage.do(partial(_write_times, times))
+    for lab in batch:
+        lab.save_time_at = now_s + SAVE_TIME_PERIOD_S
+    return fenced
+
+
+def _write_times(times: list[tuple[str, int, int]]) -> list[str]:
+    fenced = []
+    with transaction.atomic():
+        # In the order in which the journal locks labs, so that two hosts can't deadlock on Postgres.
+        for lab, epoch, at in sorted(times):
+            if not Lab.objects.filter(id=lab, epoch=epoch).update(reached=at):
+                fenced.append(lab)
+    return fenced
 
 
 def write_checkpoint(storage: Storage, hosted: HostedLab) -> None:

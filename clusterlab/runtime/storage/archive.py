@@ -215,12 +215,6 @@ def save_checkpoint(lab: str, epoch: int, seq: int, at: int, content: bytes) -> 
     )
 
 
-def save_lab_time(lab: str, epoch: int, at: int) -> None:
-    """Save a lab's current time. Raise Fenced if the epoch has changed."""
-    if not models.Lab.objects.filter(id=lab, epoch=epoch).update(reached=at):
-        raise Fenced(lab)
-
-
 def _prune_checkpoints(lab: str) -> None:
     """Delete a lab's least useful checkpoints until it's within the limit.
 

@@ -4,7 +4,8 @@ from typing import Any
 
 import pytest
 import redis
-from django.db import OperationalError
+from django.db import OperationalError, connection
+from django.test.utils import CaptureQueriesContext
 
 from clusterlab.labs import protocol
 from clusterlab.runtime import keys, limits
@@ -225,6 +226,31 @@ def test_the_clock_resumes_where_it_was_without_a_checkpoint(
     assert Checkpoint.objects.filter(lab_id=lab.id).count() == 1
     assert newer.labs[lab.id].universe.now == lab.universe.now
     assert newer.labs[lab.id].universe.digest() == lab.universe.digest()
+
+
+def test_the_times_of_labs_that_are_due_in_different_turns_share_one_commit(
+    clock: FakeClock,
+) -> None:
+    taken = Host("a")
+    for _ in range(3):
+        taken._take(open_lab().lab_id)
+        clock.advance(1)
+    labs = list(taken.labs.values())
+    for lab in labs:
+        lab.universe.advance(lab.universe.now + 1_000)
+        lab.replay_s = 0.0
+    clock.advance(hosted_lab.SAVE_TIME_PERIOD_S - len(labs))
+
+    with CaptureQueriesContext(connection) as queries:
+        for lab in labs:
+            taken._store([lab])
+            clock.advance(1)
+
+    statements = [query["sql"].split()[0] for query in queries]
+    assert statements == ["BEGIN", "UPDATE", "UPDATE", "UPDATE", "COMMIT"]
+    assert dict(Lab.objects.values_list("id", "reached")) == {
+        lab.id: lab.universe.now for lab in labs
+    }
 
 
 def test_viewers_never_see_lab_time_go_backward(
