@@ -44,6 +44,7 @@ app.autodiscover_tasks(
         "clusterlab.replays.jobs",
         "clusterlab.runtime.host.tasks",
         "clusterlab.runtime.labs.lookback",
+        "clusterlab.runtime.site.automatic_backups",
         "clusterlab.runtime.storage.retention",
         "clusterlab.loop.jobs",
         "clusterlab.loop.survival",

@@ -300,6 +300,7 @@ CELERY_WORKER_HIJACK_ROOT_LOGGER = False
 CELERY_TASK_DEFAULT_QUEUE = "tasks"
 CELERY_BEAT_SCHEDULE = {
     # Counted from each start, and a laptop is on for an hour or two.
+    "back-up": {"task": "runtime.back_up", "schedule": 600.0, "options": {"expires": 600}},
     "forget-labs": {"task": "runtime.forget_labs", "schedule": 1200.0},
     "forget-persons": {"task": "lessons.forget_persons", "schedule": 1200.0},
     "forget-classes": {"task": "classroom.forget_classes", "schedule": 1200.0},

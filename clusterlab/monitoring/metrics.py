@@ -16,6 +16,7 @@ from clusterlab.jobs.status import read_queues
 from clusterlab.labs import traffic
 from clusterlab.labs.caching import disable_caching
 from clusterlab.monitoring import figures
+from clusterlab.runtime.site import automatic_backups
 
 log = logging.getLogger(__name__)
 
@@ -43,6 +44,11 @@ class SiteCollector:
         )
         yield GaugeMetricFamily(
             "clusterlab_open_sockets", "WebSockets of labs and classes.", traffic.count_sockets()
+        )
+        yield GaugeMetricFamily(
+            "clusterlab_backup_failed",
+            "1 if the latest try at a nightly backup failed.",
+            bool(automatic_backups.read_failure()),
         )
         clicks = traffic.all_clicks()
         yield HistogramMetricFamily(

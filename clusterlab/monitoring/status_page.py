@@ -1,12 +1,11 @@
 """The page on which administrators see how the site is doing, and cancel heavy jobs."""
 
 import logging
-import sqlite3
 from typing import Any
 
 import msgspec
+from django.conf import settings
 from django.contrib.auth.models import User
-from django.db import connection
 from django.db.models import Count, F, Max, QuerySet
 from django.db.models.functions import Coalesce
 from django.http import HttpRequest, HttpResponse
@@ -25,13 +24,12 @@ from clusterlab.jobs.status import read_queues
 from clusterlab.labs import traffic
 from clusterlab.monitoring import figures
 from clusterlab.practice.models import EXAM, ON_THE_CLOCK, Attempt
+from clusterlab.runtime.site import automatic_backups
+from clusterlab.runtime.site.last_start import uses_default_database
 
 log = logging.getLogger(__name__)
 JOBS_SHOWN = 50
 """For each queue, so that a backlog of grades can't hide the heavy jobs."""
-WAL_RESET_BUG = (((3, 7, 0), (3, 44, 6)), ((3, 45, 0), (3, 50, 7)), ((3, 51, 0), (3, 51, 3)))
-"""The versions of SQLite in which a write that races a checkpoint can corrupt the database, each range up to its
-fix. See https://sqlite.org/wal.html#walresetbug."""
 
 
 @for_administrators
@@ -51,16 +49,11 @@ def site_status(request: HttpRequest) -> HttpResponse:
         "sockets": traffic.count_sockets(),
         "latency": _describe_latency(traffic.recent_clicks()),
         "minutes": traffic.RECENT_MINUTES,
-        "affected_sqlite": _find_affected_sqlite(),
+        "has_backups": uses_default_database(settings.STATE_DIR),
+        "backup": automatic_backups.latest_nightly(settings.STATE_DIR),
+        "backup_failure": automatic_backups.read_failure(),
     }
     return render(request, "monitoring/status.html", context)
-
-
-def _find_affected_sqlite() -> str:
-    """Return SQLite's version if the site uses it and it has the WAL-reset bug."""
-    version = sqlite3.sqlite_version_info
-    is_affected = any(first <= version < fixed for first, fixed in WAL_RESET_BUG)
-    return ".".join(map(str, version)) if is_affected and connection.vendor == "sqlite" else ""
 
 
 def _cancel(request: HttpRequest) -> bool:

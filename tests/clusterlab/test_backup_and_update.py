@@ -187,20 +187,23 @@ def test_a_running_site_is_backed_up_updated_and_rolled_back(checkout: Checkout)
     with pytest.raises(AssertionError, match="SECRET_KEY has another value"):
         checkout.type([f"SECRET_KEY=other {line}" for line in commands("make run", "Back up")])
     checkout.type(commands("make run", "Back up"))
-    checkout.shell(
-        'Student.objects.get(name="Student 01").delete(); AuthoredTask.objects.get().delete()'
-    )
     assert lab.ask({"do": "power-off", "node": "worker-1"})["t"] == "applied"
     checkout.stop()
     release_a_later_one(checkout.folder.parent / "project")
     checkout.type(commands("make run", "Update"))
+    checkout.shell(
+        'Student.objects.get(name="Student 01").delete(); AuthoredTask.objects.get().delete()'
+    )
     later, later_grades = seen(checkout, lab), exported_grades(instructor)
     checkout.stop()
-    checkout.type(commands("make run", "Go back"))
+    checkout.type(["git checkout HEAD~"])
+    with pytest.raises(AssertionError, match="The data comes from a newer release"):
+        checkout.run()
+    checkout.type(["git switch -", *commands("make run", "Go back")])
     back = seen(checkout, lab)
 
     assert later == (["worker-1", "worker-3"], True), "all that was stored is there"
-    assert back == (["worker-3"], False), "it is as it was backed up"
+    assert back == (["worker-1", "worker-3"], False), "it is as it was before the update"
     assert later_grades == [GRADES[0], GRADES[2]]
     assert exported_grades(instructor) == GRADES
     form = instructor.opener.open(f"{instructor.site}/teach/courses/cloud/assignments/new")

@@ -40,15 +40,8 @@ def back_up(state: Path, target: Path) -> None:
     if os.path.lexists(target):
         raise CommandError(f"{target} already exists. Choose another file name.")
     with TemporaryDirectory(prefix=".backup-", dir=target.parent) as name:
-        folder = Path(name).absolute()
-        with closing(sqlite3.connect(state / DATABASE, timeout=BUSY_TIMEOUT_S)) as database:
-            # This reads one snapshot, including the write-ahead log, and doesn't block writers.
-            database.execute("VACUUM INTO ?", [str(folder / DATABASE)])
-        check_database(folder / DATABASE)
-        (folder / SECRET).write_text(settings.SECRET_KEY, "utf-8")
         # The code may have been updated since the site last started.
-        (folder / RELEASE).write_text(f"{read_release(state) or current_release()}\n", "utf-8")
-        archive = _pack(folder)
+        archive = pack(state, Path(name), read_release(state) or current_release())
         target.touch(OWNER_ONLY, exist_ok=False)
         try:
             archive.replace(target)
@@ -111,7 +104,14 @@ def describe_error(problem: Exception) -> str:
     return getattr(problem, "strerror", None) or str(problem)
 
 
-def _pack(folder: Path) -> Path:
+def pack(state: Path, folder: Path, release: str) -> Path:
+    """Write a checked backup into an empty folder, and return the file once it's on the disk."""
+    with closing(sqlite3.connect(state / DATABASE, timeout=BUSY_TIMEOUT_S)) as database:
+        # This reads one snapshot. With a write-ahead log, it includes the log and doesn't block writers.
+        database.execute("VACUUM INTO ?", [str(folder.absolute() / DATABASE)])
+    check_database(folder / DATABASE)
+    (folder / SECRET).write_text(settings.SECRET_KEY, "utf-8")
+    (folder / RELEASE).write_text(f"{release}\n", "utf-8")
     path = folder / "backup.tar.gz"
     # Checkpoints are already compressed, so a higher level gains little.
     with tarfile.open(path, "w:gz", compresslevel=1) as archive:

@@ -26,11 +26,15 @@ def fingerprint_key() -> str:
     return str(salted_hmac(LAST_START, "", algorithm="sha256").hexdigest())
 
 
+def uses_default_database(folder: Path) -> bool:
+    """Return whether this process's database is the SQLite file in a state folder."""
+    database = Path(settings.DATABASES["default"]["NAME"])
+    return database.resolve() == (folder / "clusterlab.sqlite3").resolve()
+
+
 def record_start(folder: Path) -> None:
     """Note this process's settings. A full disk mustn't stop the site from starting."""
-    database = Path(settings.DATABASES["default"]["NAME"])
-    is_default = database.resolve() == (folder / "clusterlab.sqlite3").resolve()
-    start = LastStart(is_default, fingerprint_key())
+    start = LastStart(uses_default_database(folder), fingerprint_key())
     # Several web servers start together.
     partial = folder / f"{LAST_START}.{os.getpid()}"
     with contextlib.suppress(OSError):

@@ -15,14 +15,13 @@ from tempfile import TemporaryDirectory, mkdtemp
 from typing import NamedTuple
 
 from django.core.management.base import CommandError
-from django.db.migrations.loader import MigrationLoader
 
 from clusterlab.runtime import keys
 from clusterlab.runtime.site.backup import DATABASE, SECRET, check_database, seal, sync_folder
 from clusterlab.runtime.site.last_start import LAST_START
+from clusterlab.runtime.site.newer_data import is_newer
 from clusterlab.runtime.site.release import RELEASE, UNKNOWN, read_release
 from clusterlab.runtime.site.state_folder import FolderInUse, lock_folder
-from simulation.lab.genesis import ENGINE, STATE
 
 BACKUP_FILES = (DATABASE, f"{DATABASE}-wal", f"{DATABASE}-journal", SECRET, RELEASE)
 """In a copy of a state folder, the latest changes may still be in SQLite's log."""
@@ -124,11 +123,7 @@ def _extract(source: Path, folder: Path) -> None:
 
 def _is_newer(path: Path) -> bool:
     with closing(sqlite3.connect(path)) as database:
-        applied = set(database.execute("SELECT app, name FROM django_migrations"))
-        if applied - MigrationLoader(None).disk_migrations.keys():
-            return True
-        newer_labs = "SELECT 1 FROM runtime_lab WHERE engine > ? OR state > ? LIMIT 1"
-        return bool(database.execute(newer_labs, [ENGINE, STATE]).fetchall())
+        return is_newer(database.cursor())
 
 
 def _require_closed(path: Path) -> None:

@@ -1,10 +1,8 @@
 """The administrators' status page. courses/test_rights.py checks who can open it."""
 
 import re
-import sqlite3
 
 import pytest
-from django.db import connection
 from django.utils.html import strip_tags
 
 from clusterlab.chaos import jobs, storage
@@ -36,19 +34,6 @@ def test_an_idle_site_without_workers_shows_what_is_missing(admin_client):
     text = text_of(admin_client.get(URL))
     for expected in ("The tasks queue is stalled", "No host is running", "Nobody is taking an"):
         assert expected in text
-
-
-def test_only_a_sqlite_with_the_wal_reset_bug_gets_a_warning(admin_client, monkeypatch):
-    def warns(version):
-        monkeypatch.setattr(sqlite3, "sqlite_version_info", tuple(map(int, version.split("."))))
-        return f"SQLite {version} has a rare bug" in text_of(admin_client.get(URL))
-
-    affected = ["3.40.1", "3.44.5", "3.45.0", "3.50.6", "3.51.2"]
-    fixed = ["3.44.6", "3.50.7", "3.51.3", "3.53.0"]
-
-    assert list(filter(warns, affected + fixed)) == (
-        affected if connection.vendor == "sqlite" else []
-    )
 
 
 @pytest.mark.parametrize(("seconds", "shown"), [(0.03, "≤ 50 ms"), (2, "≤ 2.5 s"), (11, "> 10 s")])

@@ -8,8 +8,8 @@ PAGE = ROOT / "docs" / "updating.md"
 
 
 def commands(way: str, act: str) -> list[str]:
-    """Return the commands under a heading such as "Back up with `make run`"."""
+    """Return the first block of commands under a heading such as "Back up with `make run`"."""
     section = PAGE.read_text().split(f"### {act} with `{way}`\n")[1].split("\n##")[0]
-    lines = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL)).splitlines()
-    assert lines, f"{PAGE} says nothing about how to {act} with {way}"
-    return lines
+    block = re.search(r"```sh\n(.*?)```", section, re.DOTALL)
+    assert block, f"{PAGE} says nothing about how to {act} with {way}"
+    return block[1].replace("&&\n", "&& ").splitlines()

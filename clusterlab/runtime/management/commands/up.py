@@ -26,7 +26,6 @@ from clusterlab import addresses
 from clusterlab.runtime import limits
 from clusterlab.runtime.site import forking, site_lock, state_folder
 from clusterlab.runtime.site.open_files import raise_open_file_limit
-from clusterlab.runtime.site.release import record_release
 from clusterlab.runtime.site.restore import clear_stale_redis
 from clusterlab.runtime.site.supervisor import (
     VALKEY_LOG,
@@ -174,8 +173,7 @@ class Command(BaseCommand):
             url = self._start_valkey(supervisor, folder)
         _use_redis(url)
         try:
-            call_command("migrate", verbosity=0, interactive=False)
-            record_release(settings.STATE_DIR)
+            call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
             site = site_lock.get_site_id()
             is_ours = site_lock.try_acquire(site)
             if is_ours:
