@@ -34,6 +34,7 @@ from tests.support.server.running import (
     TEST_SETTINGS,
     House,
     Viewer,
+    free_port,
     house_for_tests,
     wait_until,
 )
@@ -153,52 +154,93 @@ def test_labs_keep_running_while_postgres_stalls_and_after_it_drops_all_connecti
     assert on["t"] == "applied"
 
 
-def test_a_database_is_backed_up_and_restored_as_the_documentation_says(
-    database_url: str, tmp_path: Path
-) -> None:
-    assert BINARIES is not None
-    server = urllib.parse.unquote(urllib.parse.urlparse(database_url).netloc.rpartition("@")[2])
-    environ = {
-        **os.environ,
-        "PATH": f"{BINARIES}:{os.environ['PATH']}",
-        "PGHOST": server,
-        "DATABASE_URL": database_url.replace("postgres@", "clusterlab@").replace(
-            "/postgres", "/clusterlab"
-        ),
-    }
-    (tmp_path / "checkout").mkdir()
+class ComposeSite:
+    """A checkout whose `docker compose exec postgres` runs beside a real server. Other Docker commands do nothing."""
 
-    def run(line: str, folder: Path = tmp_path / "checkout") -> str:
-        result = subprocess.run(
-            ["sh", "-c", line], cwd=folder, env=environ, capture_output=True, text=True
+    def __init__(self, url: str, folder: Path) -> None:
+        self.folder = folder / "checkout"
+        self.folder.mkdir()
+        (folder / "docker").write_text('#!/bin/sh\n[ $2 = exec ] || exit 0\nshift 4\nexec "$@"\n')
+        (folder / "docker").chmod(0o755)
+        self.environ = {
+            **os.environ,
+            "PATH": f"{folder}:{BINARIES}:{os.environ['PATH']}",
+            "PORT": str(free_port()),
+            "PGHOST": urllib.parse.unquote(urllib.parse.urlparse(url).netloc.rpartition("@")[2]),
+            "DATABASE_URL": url.replace("postgres@", "clusterlab@").replace(
+                "/postgres", "/clusterlab"
+            ),
+        }
+        self.run("git init -q && git -c user.name=a -c user.email=a@b commit --allow-empty -m a")
+        self.run(
+            "createuser -U postgres --superuser clusterlab && createdb -U clusterlab clusterlab"
         )
-        assert result.returncode == 0, f"{line}\n{result.stdout}{result.stderr}"
+
+    def run(self, script: str) -> str:
+        result = subprocess.run(
+            ["sh", "-c", script], cwd=self.folder, env=self.environ, capture_output=True, text=True
+        )
+        assert result.returncode == 0, f"{script}\n{result.stdout}{result.stderr}"
         return result.stdout
 
-    def type_(act: str) -> None:
-        """Type what the page says; what is run in the container of Postgres is run beside it."""
-        inside = "docker compose exec -T postgres "
-        for line in commands("compose.yaml", act):
-            if line.startswith((inside, "mkdir")):
-                run(line.removeprefix(inside))
+    def sql(self, query: str, database: str = "clusterlab") -> list[str]:
+        return self.run(f'psql -U clusterlab {database} -Atq -c "{query}"').split()
 
-    run("createuser -U postgres --superuser clusterlab && createdb -U clusterlab clusterlab")
-    run(f"{sys.executable} manage.py migrate -v 0", ROOT)
-    opened = (
-        "import django; django.setup(); from clusterlab.runtime.labs.lifecycle import open_lab; "
+    def manage(self, arguments: str) -> None:
+        self.run(f"cd '{ROOT}' && {sys.executable} manage.py {arguments}")
+
+    def back_up(self) -> None:
+        self.run("\n".join(commands("compose.yaml", "Back up")))
+
+    def go_back(self, backup: Path) -> None:
+        recipe = "\n".join(commands("compose.yaml", "Go back"))
+        self.run(recipe.replace("../clusterlab-backup-DATE-TIME", str(backup)))
+
+
+def test_newer_data_is_refused_until_the_documented_recipe_goes_back(
+    empty_database_url: str, tmp_path: Path
+) -> None:
+    site = ComposeSite(empty_database_url, tmp_path)
+    site.manage("migrate -v 0")
+    site.manage(
+        "shell -c 'from clusterlab.runtime.labs.lifecycle import *; open_lab(id=\"before\")'"
     )
-    run(f"{sys.executable} -c '{opened} open_lab(id=\"before\")'", ROOT)
+    site.back_up()
+    site.sql("UPDATE runtime_lab SET engine = engine + 1; CREATE TABLE later (id int)")
+    for command in ("migrate", "up"):
+        with pytest.raises(AssertionError, match="The data comes from a newer release"):
+            site.manage(f"{command} --skip-checks")
 
-    type_("Back up")
-    run(f"{sys.executable} -c '{opened} open_lab(id=\"after\")'", ROOT)
-    run("psql -U clusterlab clusterlab -c 'CREATE TABLE of_a_later_release (id int)'")
-    type_("Go back")
+    site.go_back(*tmp_path.glob("clusterlab-backup-*"))
 
-    labs = run("psql -U clusterlab clusterlab -At -c 'SELECT id FROM runtime_lab'")
-    tables = run("psql -U clusterlab clusterlab -At -c '\\dt'")
-    assert labs.split() == ["before"]
-    assert "of_a_later_release" in run("pg_restore --list ../clusterlab-later.dump")
-    assert "runtime_lab" in tables and "of_a_later_release" not in tables
+    site.manage("migrate --check")
+    assert site.sql("SELECT id FROM runtime_lab") == ["before"]
+    assert site.sql("SELECT to_regclass('later')") == []
+    (kept,) = site.sql("SELECT datname FROM pg_database WHERE datname LIKE 'replaced%'")
+    assert site.sql("SELECT to_regclass('later')", kept) == ["later"]
+
+
+def test_a_recipe_that_fails_leaves_the_data_and_earlier_backups_as_they_were(
+    empty_database_url: str, tmp_path: Path
+) -> None:
+    site = ComposeSite(empty_database_url, tmp_path)
+    site.sql("CREATE TABLE grades AS SELECT 7 AS points")
+    site.back_up()
+    (backup,) = tmp_path.glob("clusterlab-backup-*")
+    dump = (backup / "clusterlab.dump").read_bytes()
+
+    with pytest.MonkeyPatch.context() as outage:
+        outage.setitem(site.environ, "PGHOST", str(tmp_path))
+        with pytest.raises(AssertionError, match="pg_dump: error"):
+            site.back_up()
+    assert [each for each in tmp_path.glob("clusterlab-backup-*") if not each.suffix] == [backup]
+    assert (backup / "clusterlab.dump").read_bytes() == dump
+
+    site.sql("UPDATE grades SET points = 8")
+    (backup / "clusterlab.dump").write_bytes(dump[:-20])
+    with pytest.raises(AssertionError, match="pg_restore: error"):
+        site.go_back(backup)
+    assert site.sql("SELECT points FROM grades") == ["8"]
 
 
 @pytest.fixture

@@ -45,8 +45,7 @@ def save_times(storage: Storage, labs: Iterable[HostedLab]) -> list[str]:
 def _write_times(times: list[tuple[str, int, int]]) -> list[str]:
     fenced = []
     with transaction.atomic():
-        # In the order in which the journal locks labs, so that two hosts can't deadlock on Postgres.
-        for lab, epoch, at in sorted(times):
+        for lab, epoch, at in times:
             if not Lab.objects.filter(id=lab, epoch=epoch).update(reached=at):
                 fenced.append(lab)
     return fenced
