@@ -194,7 +194,7 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     # The instructor reviews the exam, down to the cluster that the student left behind.
     follow(page, "Grades")
     expect(cells(page, "학생 01")).to_have_text(
-        ["3 late", "✓", "✓ 1/1", "10 · +50% time · changed device", "56%"]
+        ["3 late", "✓", "1", "10 · +50% time · changed device", "56%"]
     )
     expect(cells(page, "학생 02")).to_have_text(["missing", "absent", "–", "–", "0%"])
     check_on_a_phone(instructor)

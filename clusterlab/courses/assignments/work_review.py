@@ -27,7 +27,7 @@ from clusterlab.disclosure import challenge_tasks
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.task_outcomes import HELPED, SOLUTION, SOLVED
 from clusterlab.practice import task_labs
-from clusterlab.practice.models import AttemptTask, SavedWork
+from clusterlab.practice.models import PENDING, AttemptTask, SavedWork
 from clusterlab.practice.result_views import task_card
 from clusterlab.practice.timing import outage_minutes
 from clusterlab.runtime.labs import forks, lifecycle
@@ -100,12 +100,20 @@ def task_cards(student: Student, assignment: Assignment) -> list[dict[str, Any]]
     tasks = attempt_tasks(student, assignment)
     saved = set(_saved_work(tasks).values_list("task", flat=True))
     return [
-        task_card(each)
+        _describe_task(each)
         | {"id": each.pk, "attempt": each.attempt, "has_lab": each.pk in saved or _is_live(each)}
         | {"outage_minutes": outage_minutes(each.attempt), "hints": each.hints}
-        | {"checks_used": each.checks_used, "is_held": each.is_held}
+        | {"checks_used": each.checks_used}
         for each in tasks
     ]
+
+
+def _describe_task(row: AttemptTask) -> dict[str, Any]:
+    """A held grade doesn't count yet, so showing it would contradict the student's points."""
+    if not row.is_held:
+        return task_card(row)
+    row.status = PENDING
+    return task_card(row) | {"status": "held"}
 
 
 def best_scores(student: Student, assignment: Assignment) -> list[tuple[str, float | None, float]]:

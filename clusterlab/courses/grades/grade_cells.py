@@ -7,10 +7,10 @@ from typing import NamedTuple
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext, ngettext, pgettext
 
-from clusterlab.courses.grades import flags, milestones
+from clusterlab.courses.grades import flags
 from clusterlab.courses.grades import scoring as grades
 from clusterlab.courses.grades.scoring import Grade
-from clusterlab.courses.models import EXAM, LESSONS, Assignment, Course, Meeting, Student
+from clusterlab.courses.models import EXAM, Assignment, Course, Meeting, Student
 
 Column = Assignment | Meeting
 
@@ -49,7 +49,6 @@ class CellWriter:
         self.extension = gettext("extension")
         self.outage = gettext("{minutes} min outage")
         self.needs_review = f' <small class="is-bad">· {gettext("needs review")}</small>'
-        self.done = _symbol("✓", gettext("Done"), "is-good")
         self.overridden = _symbol("✎", gettext("Overridden"), "is-override")
         self.attendance = (
             f'<span class="is-quiet">{gettext("absent")}</span>',
@@ -70,20 +69,12 @@ class CellWriter:
     def _score(self, assignment: Assignment, grade: Grade) -> str:
         if grade.is_overridden:
             return f"{grades.format_points(grade.points)} {self.overridden}"
-        is_lessons = assignment.kind == LESSONS and not milestones.graded_by_milestone(assignment)
-        if is_lessons:
-            score = f"{grade.completed}/{len(assignment.items)}"
-        else:
-            score = grades.format_points(grade.points)
+        score = grades.format_points(grade.points)
         if grade.state == grades.OVERDUE:
-            if not is_lessons:
-                score += f"/{grades.format_points(assignment.points)}"
-            return self.overdue.format(score=score)
+            return self.overdue.format(score=f"{score}/{grades.format_points(assignment.points)}")
         if grade.is_late:
             return self.late.format(score=score)
-        if grade.state == grades.DONE:
-            return f"{self.done} {score}" if is_lessons else score
-        return score if is_lessons else self.so_far.format(score=score)
+        return score if grade.state == grades.DONE else self.so_far.format(score=score)
 
 
 def render_rows(

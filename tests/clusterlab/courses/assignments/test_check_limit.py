@@ -99,6 +99,17 @@ def test_unchecked_work_is_on_time_and_later_work_does_not_replace_it(clock, is_
     assert learner.grade.points == 10
 
 
+def test_staff_see_no_points_that_do_not_count_yet():
+    learner = Learner(checks_max=1, weights={TASK: 4}).start()
+    learner.solve()
+    grade_in_background()
+
+    page = staff_pages(learner.student, learner.assignment)[1]
+
+    assert "0 / 4" in page and "graded when the attempt ends" in page
+    assert "4 / 4" not in page and "Check passed" not in page
+
+
 def test_an_extension_keeps_a_background_grade_hidden(clock):
     learner = Learner(checks_max=1).start()
     later = learner.assignment.due_at + timedelta(9)

@@ -47,9 +47,10 @@ def test_cells_say_in_words_what_happened(course):
     a, b, c = (enroll(course, name)[0] for name in ("A", "B", "C <b>"))
     meeting = Meeting.objects.create(course=course, held_at=dates.now() - timedelta(4))
     Attendance.objects.create(meeting=meeting, student=a)
-    lessons = assign(course, LESSONS, ["x", "y"], -5, late_penalty_percent=50)
+    x, y = "a-node-dies", "one-name-for-many"
+    lessons = assign(course, LESSONS, [x, y], -5, late_penalty_percent=50)
     tasks, exam = assign(course, due_in_days=-3), assign(course, EXAM)
-    for student, lesson, days in ((a, "x", 6), (a, "y", 6), (b, "x", 6), (b, "y", 1), (c, "x", 6)):
+    for student, lesson, days in ((a, x, 6), (a, y, 6), (b, x, 6), (b, y, 1), (c, x, 6)):
         at = dates.now() - timedelta(days)
         LessonRecord.objects.create(student=student, lesson=lesson, completed_at=at)
     submit(a, tasks, 0.75)
@@ -60,9 +61,9 @@ def test_cells_say_in_words_what_happened(course):
     Adjustment.objects.create(student=c, assignment=exam, due_at=exam.due_at + timedelta(1))
     client = staff_client(course, ASSISTANT)
     assert table(client, course.url) == [
-        ["A", "✓ 2/2", "✓", "7.5", "not graded yet · +50% time", "87.5%"],
-        ["B", "2/2 late", "absent", "9 ✎", "excused", "82.5%"],
-        ["C <b>", "1/2, overdue", "absent", "missing", "– · extension", "25%"],
+        ["A", "10", "✓", "7.5", "not graded yet · +50% time", "87.5%"],
+        ["B", "7.5 late", "absent", "9 ✎", "excused", "82.5%"],
+        ["C <b>", "5/10, overdue", "absent", "missing", "– · extension", "25%"],
     ]
     assert f'href="{course.url}/grades/{c.id}/{lessons.id}"' in client.get(course.url).text
     assert "Homework: 0 done, 1 started, 1 not started" in read(client, course.url)
