@@ -35,6 +35,16 @@ def find_task(name: str, seed: int, variables: dict[str, str] | None = None) -> 
     return next((_load(each, seed, variables) for each in _published([name])), None)
 
 
+def published_files(name: str) -> dict[str, str] | None:
+    """Return the files of an authored task's published revision, if it has one."""
+    return next((dict(each.files) for each in _published([name])), None)
+
+
+def load_files(name: str, files: dict[str, str], seed: int) -> Task | None:
+    """Return a variant of an authored task from the files that it had at some time."""
+    return _load(MemoryFolder(name, tuple(sorted(files.items()))), seed)
+
+
 def sample_tasks(names: Iterable[str], authors: Iterable[int] = ()) -> list[Task]:
     """Return a sample variant of the authored tasks with these names, and of these authors' other tasks."""
     return [task for each in _published(names, authors) if (task := _sample(each))]

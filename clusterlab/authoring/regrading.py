@@ -1,4 +1,4 @@
-"""Grades past work on a task again, with the task's current checks."""
+"""Grades the work on a task again, with the task's current checks."""
 
 import msgspec
 from django.db import transaction
@@ -8,8 +8,8 @@ from msgspec.structs import replace
 from clusterlab.authoring.registry import find_task, is_authored
 from clusterlab.content.tasks.grader import Grade, grade
 from clusterlab.content.tasks.schema import Task
-from clusterlab.practice import coursework
-from clusterlab.practice.models import GRADED, IS_ALERT, PRACTICE, AttemptTask
+from clusterlab.practice import coursework, grading
+from clusterlab.practice.models import GRADED, IS_ALERT, Attempt, AttemptTask, SavedWork
 
 
 class NotRegraded(Exception):
@@ -17,11 +17,12 @@ class NotRegraded(Exception):
 
 
 def regradable() -> QuerySet[AttemptTask]:
-    """Return the tasks whose saved work counts toward a result."""
-    # Homework earns points with every check, even if the student never finishes the attempt.
-    homework = coursework.hooks.all_assigned().filter(mode=PRACTICE)
-    counts = Q(attempt__finished_at__isnull=False) | Q(attempt__in=homework)
-    return AttemptTask.objects.filter(counts, ~IS_ALERT, cutoff=None, work__final__isnull=False)
+    """Return the tasks that count toward a result, or will once they're graded."""
+    is_running = Q(attempt__in=coursework.hooks.all_assigned().filter(finished_at=None))
+    is_handed_in = Q(attempt__finished_at__isnull=False, graded_seq__isnull=False)
+    # Work that was too much to rebuild has nothing to grade.
+    is_unsaved = Q(cutoff__isnull=False, grade_at=None, attempt__finished_at__isnull=False)
+    return AttemptTask.objects.filter(is_running | is_handed_in, ~IS_ALERT, ~is_unsaved)
 
 
 def has_old_checks(row: AttemptTask) -> bool:
@@ -34,34 +35,41 @@ def _criteria(task: Task) -> dict[str, object]:
     return {name: getattr(task.definition, name) for name in ("checks", "cycle", "healthy")}
 
 
-def grade_again(row: AttemptTask) -> tuple[Task, Grade]:
-    """Return a row's task with the current checks, and the grade that its saved work gets."""
+def grade_again(row: AttemptTask) -> tuple[Task, Grade | None]:
+    """Return a row's task with the current checks, and the grade that its saved work gets, if it has any."""
     current = find_task(row.name, row.task.seed, row.task.variables)
     if current is None:
         raise NotRegraded("The task no longer works with this attempt's variables.")
-    task, work = _with_checks(row.task, current), row.work
-    assert work.final_snapshot is not None
+    task, work = _with_checks(row.task, current), SavedWork.objects.filter(task=row).first()
+    if row.cutoff or work is None or work.final_snapshot is None:
+        return task, None
     return task, grade(task, work.start_snapshot, work.final_snapshot)
 
 
 @transaction.atomic
-def save(row: AttemptTask, task: Task, result: Grade) -> None:
-    """Replace a row's checks and grade, unless the student has changed it since it was loaded."""
-    is_checked = row.checks_used and not row.is_held
-    is_saved = AttemptTask.objects.filter(pk=row.pk, revision=row.revision).update(
+def save(row: AttemptTask, task: Task, result: Grade | None) -> None:
+    """Replace a row's checks and grade. Work that is newer than `result` goes to the grader with the new checks."""
+    Attempt.objects.select_for_update().filter(pk=row.attempt_id).first()
+    this = AttemptTask.objects.filter(pk=row.pk)
+    this.update(
         variant=msgspec.to_builtins(task),
+        max_points=task.points,
+        is_regraded=row.is_regraded or _criteria(task) != _criteria(row.task),
+    )
+    if result is None or not this.filter(revision=row.revision).exists():
+        this.update(result=None, checked_result=None)
+        grading.requeue(row)
+        return
+    is_checked = row.checks_used and not row.is_held
+    this.update(
         result=msgspec.to_builtins(result),
         checked_result=msgspec.to_builtins(result) if is_checked else None,
         points=result.points,
-        max_points=task.points,
         status=GRADED,
-        is_regraded=row.is_regraded or _criteria(task) != _criteria(row.task),
         # A worker may be retrying this task with the old checks.
         revision=F("revision") + 1,
         grade_at=None,
     )
-    if not is_saved:
-        raise NotRegraded("The student changed this task in the meantime. Run the command again.")
     is_lower = result.points * row.max_points < (row.points or 0) * task.points
     lowered = AttemptTask.objects.get(pk=row.pk) if is_lower else None
     coursework.attempt_changed.send(AttemptTask, attempt=row.attempt, lowered=lowered)

@@ -289,6 +289,19 @@ class Assignment(models.Model):
         self.graded_since = dates.now() if self.purpose == FOR_GRADE else None
 
 
+class PinnedTask(models.Model):
+    """The revision of a private task that an exam's students get. It's a copy, because old revisions are deleted."""
+
+    exam = models.ForeignKey(Assignment, on_delete=models.CASCADE, related_name="pinned_tasks")
+    name = models.CharField(max_length=100)
+    files: Any = models.JSONField()
+
+    class Meta:
+        """An exam has one revision of each task."""
+
+        constraints = (models.UniqueConstraint(fields=("exam", "name"), name="pinned_task_once"),)
+
+
 class Adjustment(models.Model):
     """An instructor's exceptions for one student in one assignment."""
 

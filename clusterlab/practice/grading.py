@@ -48,6 +48,9 @@ def request_grade(
         return False
     if is_unchanged and not even_if_unchanged and not _has_waited(row, cutoff):
         return False
+    if is_unchanged and even_if_unchanged and row.status == GRADED:
+        # These commands have their grade, so another check only measures the time that has passed since.
+        worked_at = clock.time()
     _queue(row, cutoff, worked_at or snapshots.last_sent_at(cutoff), is_awaited, is_held)
     return True
 
@@ -95,13 +98,12 @@ def _has_waited(row: AttemptTask, cutoff: snapshots.Cutoff) -> bool:
 
 
 def requeue(row: AttemptTask) -> None:
-    """Start a waiting task's grade over, because its checks have changed. The attempt must be locked."""
-    if (
-        AttemptTask.objects.filter(pk=row.pk)
-        .exclude(grade_at=None)
-        .update(revision=F("revision") + 1)
+    """Have the latest requested grade done again, because the task's checks have changed. The attempt must be locked."""
+    requested = AttemptTask.objects.filter(pk=row.pk).exclude(graded_seq=None)
+    if requested.update(
+        status=PENDING, points=None, revision=F("revision") + 1, grade_at=clock.time()
     ):
-        _enqueue(AttemptTask.objects.get(pk=row.pk))
+        _enqueue(requested.get())
 
 
 def _enqueue(row: AttemptTask, is_awaited: bool = False) -> None:

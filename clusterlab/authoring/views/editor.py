@@ -17,12 +17,11 @@ from clusterlab.authoring.models import AuthoredTask
 from clusterlab.authoring.views.access import for_author, read_body
 from clusterlab.authoring.views.task_list import require_lab
 from clusterlab.classroom.library import check_jobs
-from clusterlab.content.problems import warning
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.registry import new_seed
 from clusterlab.jobs import queues
 from clusterlab.practice import attempts
-from clusterlab.practice.models import EXAM, ON_THE_CLOCK, PRACTICE, Attempt
+from clusterlab.practice.models import PRACTICE
 from clusterlab.transactions import restartable
 from simulation.scenarios.script import is_wait
 
@@ -83,7 +82,7 @@ def read_result(request: HttpRequest, task: AuthoredTask) -> HttpResponse:
     roles = request.user.course_roles.filter(course__deleted_at=None).select_related("course")
     return JsonResponse(
         {
-            "problems": [*_warn_about_exams(task), *latest.problems],
+            "problems": latest.problems,
             "published": task.published and task.published.number,
             "preview": _preview(task) if has_passed else None,
             "courses": [
@@ -93,14 +92,6 @@ def read_result(request: HttpRequest, task: AuthoredTask) -> HttpResponse:
             ],
         }
     )
-
-
-def _warn_about_exams(task: AuthoredTask) -> list[dict[str, Any]]:
-    running = Attempt.objects.filter(ON_THE_CLOCK, mode=EXAM, tasks__name=task.name)
-    text = gettext(
-        "Students are taking an exam with this task. They keep the revision that they started with, and anyone who starts later gets the latest one that passed. If you change the checks, regrade the assignment after the exam."
-    )
-    return [warning(0, text)._asdict()] if running.exists() else []
 
 
 def _preview(task: AuthoredTask) -> dict[str, Any] | None:

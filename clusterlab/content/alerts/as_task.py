@@ -1,5 +1,6 @@
 """An alert as a task that a course can assign: one cause, and a check for each verdict."""
 
+from collections.abc import Container
 from functools import cache
 
 from django.utils.translation import gettext, gettext_noop, override
@@ -8,6 +9,7 @@ from clusterlab.content.alerts.judge import Outcome
 from clusterlab.content.alerts.loader import pick_cases
 from clusterlab.content.alerts.registry import ALERTS_DIR, AlertInfo, list_alerts, load_case
 from clusterlab.content.alerts.schema import INTACT, RESTORED, Case
+from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks.grader import CheckResult, Grade
 from clusterlab.content.tasks.schema import (
     ALERT,
@@ -68,14 +70,29 @@ def sample_causes(name: str) -> list[Case]:
     return [load_case(e.name, cause, SAMPLE_SEED) for e in alerts for cause in list_assignable(e)]
 
 
-def find_alert_task(name: str, seed: int) -> Task | None:
-    """Return an alert with the cause that a seed picks, or None if no alert has this name."""
+def find_alert_task(name: str, seed: int, taught: Container[str] | None = None) -> Task | None:
+    """Return an alert with the cause that a seed picks, or None if no alert has this name.
+
+    `taught` limits the choice to the causes of some lessons.
+    """
     alert = next((each for each in list_alerts() if name_task(each.name) == name), None)
     if alert is None:
         return None
     dice, causes = Dice(seed), list_assignable(alert)
-    cases = _list_proved_cases(alert.name, causes[dice.below(len(causes), "cause")])
+    cause = causes[dice.below(len(causes), "cause")]
+    if taught is not None and cause not in (causes := _list_taught(alert, taught)):
+        cause = causes[dice.below(len(causes), "taught cause")]
+    cases = _list_proved_cases(alert.name, cause)
     return build_task(cases[dice.below(len(cases), "case")])
+
+
+def _list_taught(alert: AlertInfo, taught: Container[str]) -> list[str]:
+    """Return the assignable causes of some lessons. If they have none, return those that need the earliest lesson."""
+    assignable = list_assignable(alert)
+    lessons = {each.name: each.lesson for each in alert.causes if each.name in assignable}
+    if not any(lesson in taught for lesson in lessons.values()):
+        taught = [min(lessons.values(), key=list(all_lessons()).index)]
+    return [name for name, lesson in lessons.items() if lesson in taught]
 
 
 @cache

@@ -54,6 +54,11 @@ def find_folder(name: str) -> Path | None:
     return _folders().get(name)
 
 
+def task_names() -> set[str]:
+    """Return the name of every installed task, without loading any."""
+    return set(_folders())
+
+
 def all_tasks() -> dict[str, Task]:
     """Return a sample variant of every valid task, by name."""
     _load_samples()

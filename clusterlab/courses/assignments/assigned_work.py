@@ -14,9 +14,11 @@ from clusterlab.content.alerts.as_task import find_alert_task
 from clusterlab.content.tasks.registry import new_seed
 from clusterlab.content.tasks.schema import Task
 from clusterlab.courses import dates, limits
-from clusterlab.courses.grades import scoring, submissions
+from clusterlab.courses.assignments import exam_revisions
+from clusterlab.courses.grades import removed_items, scoring, submissions
 from clusterlab.courses.models import (
     EXAM,
+    LESSONS,
     Adjustment,
     AssignedAttempt,
     Assignment,
@@ -49,11 +51,12 @@ def item_points(
     scores: Sequence[Sequence[float]],
 ) -> tuple[float, float]:
     """Return how many of an assignment's points one task has earned, and how many it's worth."""
+    removed = removed_items.find_removed([assignment])[assignment.pk]
 
     def points(scores: Sequence[Sequence[float]]) -> float:
         work = scoring.Work({name: scores}, is_finished=False)
         extension = Adjustment(due_at=adjustment.due_at) if adjustment else None
-        return scoring.compute_grade(assignment, work, extension, dates.now()).points or 0
+        return scoring.compute_grade(assignment, work, extension, dates.now(), removed).points or 0
 
     return points(scores), points([(1, 0)])
 
@@ -95,7 +98,7 @@ def start(student: Student, assignment: Assignment, task: str = "") -> Attempt:
         raise Refusal(message, TOO_MANY)
     require_capacity()
     names = assignment.items if is_exam else [task]
-    tasks = [found for name in names if (found := _pick_variant(name))]
+    tasks = [found for name in names if (found := _pick_variant(assignment, name))]
     missing = set(names) - {each.name for each in tasks}
     if not tasks or any(map(is_authored, missing)):
         raise Refusal(gettext("This task is no longer available. Tell your instructor."))
@@ -125,8 +128,20 @@ def start(student: Student, assignment: Assignment, task: str = "") -> Attempt:
     return attempt
 
 
-def _pick_variant(name: str) -> Task | None:
-    return find_alert_task(name, new_seed()) or find_task(name, new_seed())
+def _pick_variant(assignment: Assignment, name: str) -> Task | None:
+    if name in assignment.alerts:
+        return find_alert_task(name, new_seed(), _taught_lessons(assignment))
+    if assignment.kind == EXAM and is_authored(name):
+        return exam_revisions.find_task(assignment, name, new_seed())
+    return find_task(name, new_seed())
+
+
+def _taught_lessons(assignment: Assignment) -> set[str]:
+    """Return the course's assigned lessons that have opened, unless they're due after an assignment."""
+    lessons = assignment.course.assignments.filter(kind=LESSONS)
+    if assignment.due_at:
+        lessons = lessons.exclude(due_at__gt=assignment.due_at)
+    return {name for each in lessons if scoring.has_opened(each) for name in each.items}
 
 
 def _begin_exam(submission: Submission, person: Person) -> None:

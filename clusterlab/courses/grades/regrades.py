@@ -7,6 +7,7 @@ from django.db.models import Min, QuerySet
 
 from clusterlab.authoring import regrading
 from clusterlab.courses import change_log
+from clusterlab.courses.assignments import exam_revisions
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import Assignment, Staff, Submission
 from clusterlab.jobs.kinds import job
@@ -19,8 +20,9 @@ log = logging.getLogger(__name__)
 
 @transaction.atomic
 def start(staff: Staff, assignment: Assignment) -> bool:
-    """Queue the assignment's graded work behind new grades, and return whether it has any."""
-    pks = list(_graded_work(assignment).values_list("pk", flat=True))
+    """Queue the assignment's work behind new grades, and return whether it has any."""
+    exam_revisions.update(assignment)
+    pks = list(_list_work(assignment).values_list("pk", flat=True))
     for pk in pks:
         regrade_task.enqueue(pk, staff.pk, priority=2)
     if pks:
@@ -35,10 +37,7 @@ def find_outdated(regraded: Assignment) -> list[Assignment]:
         if shared := set(other.items) & set(regraded.items):
             # A task's first attempt has its oldest checks.
             first = (
-                _graded_work(other)
-                .filter(name__in=shared)
-                .values("name")
-                .annotate(id_min=Min("pk"))
+                _list_work(other).filter(name__in=shared).values("name").annotate(id_min=Min("pk"))
             )
             rows = AttemptTask.objects.filter(pk__in=[each["id_min"] for each in first.order_by()])
             if any(map(regrading.has_old_checks, rows)):
@@ -46,7 +45,7 @@ def find_outdated(regraded: Assignment) -> list[Assignment]:
     return outdated
 
 
-def _graded_work(assignment: Assignment) -> QuerySet[AttemptTask]:
+def _list_work(assignment: Assignment) -> QuerySet[AttemptTask]:
     return regrading.regradable().filter(
         attempt__assigned__submission__assignment=assignment, name__in=assignment.items
     )

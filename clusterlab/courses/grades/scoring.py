@@ -2,14 +2,14 @@
 
 import math
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
 from django.db.models import Count, OuterRef, Subquery
 
 from clusterlab.courses import dates
-from clusterlab.courses.grades import categories, lesson_rules, milestones
+from clusterlab.courses.grades import categories, lesson_rules, milestones, removed_items
 from clusterlab.courses.models import (
     EXAM,
     LESSONS,
@@ -77,28 +77,37 @@ def accepts_work(assignment: Assignment, due_at: datetime | None) -> bool:
 
 
 def compute_grade(
-    assignment: Assignment, work: Work | None, adjustment: Adjustment | None, now: datetime
+    assignment: Assignment,
+    work: Work | None,
+    adjustment: Adjustment | None,
+    now: datetime,
+    removed: Collection[str] = (),
 ) -> Grade:
-    """Grade a student's work. Each item's best score counts, and only the points earned late are penalized."""
+    """Grade a student's work. Each item's best score counts, and only the points earned late are penalized.
+
+    `removed` has the items that are no longer on the server.
+    """
     due_at = own_due_date(assignment, adjustment)
     deadline = due_at.timestamp() if due_at else math.inf
-    on_time = late = total = 0.0
-    completed = 0
+    shares, solved, is_late = dict[str, float](), set[str](), False
     for name in assignment.items:
-        weight = assignment.weights.get(name, 1)
-        best = by_deadline = 0.0
-        for share, at in work.scores.get(name, ()) if work else ():
-            best = max(best, share)
-            if at <= deadline:
-                by_deadline = max(by_deadline, share)
-        if not assignment.accepts_late:
-            best = by_deadline
-        total += weight
-        on_time += by_deadline * weight
-        late += (best - by_deadline) * weight
-        completed += best >= 1
-    earned = on_time + late * (1 - assignment.late_penalty_percent / 100)
-    is_complete = completed == len(assignment.items)
+        scores = work.scores.get(name, ()) if work else ()
+        on_time = max((share for share, at in scores if at <= deadline), default=0)
+        best = (
+            max((share for share, _ in scores), default=0) if assignment.accepts_late else on_time
+        )
+        shares[name] = on_time + (best - on_time) * (1 - assignment.late_penalty_percent / 100)
+        is_late |= best > on_time
+        if best >= 1:
+            solved.add(name)
+    # A student who took an exam either had the task, or already has their average in its place.
+    has_taken_exam = assignment.kind == EXAM and work is not None
+    counted = removed_items.list_counted(
+        shares, assignment.weights, () if has_taken_exam else removed
+    )
+    total = sum(assignment.weights.get(name, 1) for name in counted)
+    earned = sum(shares[name] * assignment.weights.get(name, 1) for name in counted)
+    is_complete = solved.issuperset(counted)
     is_grading = work and (
         work.is_grading or (not is_complete and _may_improve(assignment, work, deadline))
     )
@@ -109,6 +118,8 @@ def compute_grade(
         state = EXCUSED
     elif override is not None:
         state = DONE
+    elif removed and not counted:
+        state = EXCUSED
     elif work is None:
         state = MISSING if is_past_due else NOT_STARTED
     elif is_grading:
@@ -118,7 +129,7 @@ def compute_grade(
     else:
         state = OVERDUE if is_past_due else STARTED
     points = computed if override is None else override
-    return Grade(state, points, computed, completed, late > 0, override is not None, due_at)
+    return Grade(state, points, computed, len(solved), is_late, override is not None, due_at)
 
 
 def _may_improve(assignment: Assignment, work: Work, deadline: float) -> bool:
@@ -151,7 +162,7 @@ def load_grades(
     adjustments = {
         (each.student_id, each.assignment_id): each for each in Adjustment.objects.filter(**scope)
     }
-    now = dates.now()
+    now, removed = dates.now(), removed_items.find_removed(assignments)
 
     def grade(student: int, assignment: Assignment) -> Grade:
         cell = student, assignment.pk
@@ -159,7 +170,7 @@ def load_grades(
             work = _lesson_work(assignment, challenges[assignment.pk], lessons[student])
         else:
             work = submitted.get(cell)
-        return compute_grade(assignment, work, adjustments.get(cell), now)
+        return compute_grade(assignment, work, adjustments.get(cell), now, removed[assignment.pk])
 
     return {each.pk: [grade(each.pk, column) for column in assignments] for each in students}
 

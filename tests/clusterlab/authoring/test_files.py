@@ -180,23 +180,6 @@ def test_attempts_can_be_regraded_with_corrected_checks():
     assert learner.grade.points == 10
 
 
-def test_a_tasks_page_warns_while_a_student_is_taking_an_exam_with_it(clock):
-    author, colleague = Author(), Author()
-    author.upload()
-    colleague.upload()
-    name = author.task.name
-    Learner(items=[name]).start(name)
-    learner = Learner(kind="exam", items=[name], minutes=30)
-    assert author.result()["problems"] == []
-    learner.start(name)
-    for result in (author.result(), author.edit({"note.txt": "second"})):
-        (warning,) = result["problems"]
-        assert "taking an exam" in warning["text"] and result["preview"]
-    assert colleague.result()["problems"] == []
-    learner.act("submit")
-    assert author.result()["problems"] == []
-
-
 def test_a_copy_counts_as_public_until_its_solution_changes():
     # This task has no variables, so checking it takes a single variant.
     author, original = Author(), "survive-a-release"

@@ -88,7 +88,7 @@ def test_penalties_extensions_overrides_and_excuses_are_sent(lms, submission):
 
 def test_a_lesson_is_sent_before_anyone_has_launched_its_link(lms):
     lms.launch("Student 01", LEARNER)
-    key = lms.pick(assign(Course.objects.get(), LESSONS, ["pods", "services"]))
+    key = lms.pick(assign(Course.objects.get(), LESSONS, ["a-node-dies", "one-name-for-many"]))
     jobs.work()
     lms.columns = [
         {"id": f"{lms.url}/columns/{n}", "resourceId": each}
@@ -96,7 +96,7 @@ def test_a_lesson_is_sent_before_anyone_has_launched_its_link(lms):
     ]
 
     LessonRecord.objects.create(
-        student=Student.objects.get(), lesson="pods", completed_at=dates.now()
+        student=Student.objects.get(), lesson="a-node-dies", completed_at=dates.now()
     )
     jobs.work()
 

@@ -1,5 +1,7 @@
 """An alert as homework and in an exam: its grade, and what it keeps from the student until the review opens."""
 
+from itertools import count
+
 import pytest
 from django.test import Client
 from django.utils.html import escape
@@ -8,14 +10,15 @@ from clusterlab.accounts import ownership
 from clusterlab.content.alerts.as_task import find_alert_task
 from clusterlab.content.week.registry import all_days
 from clusterlab.courses import dates
+from clusterlab.courses.assignments import assigned_work
 from clusterlab.courses.assignments.unchecked_work import grade_unchecked_work
 from clusterlab.courses.insights.checked_work import load_exercises
 from clusterlab.courses.insights.groups import group_by_cause
 from clusterlab.courses.insights.mistakes import most_common
-from clusterlab.courses.models import FOR_GRADE, FOR_PRACTICE
+from clusterlab.courses.models import FOR_GRADE, FOR_PRACTICE, LESSONS
 from clusterlab.on_call.models import Investigation
 from clusterlab.on_call.personal_data import export_investigations
-from clusterlab.practice import week_overview, week_path
+from clusterlab.practice import attempts, week_overview, week_path
 from tests.support.server.assigned_alerts import (
     ALERT,
     REPAIR,
@@ -73,6 +76,31 @@ def test_students_get_different_causes_and_none_that_a_blind_script_restores(ale
 
     assert len(causes) > 2
     assert cured not in causes
+
+
+@pytest.mark.parametrize(
+    ("assigned", "causes"),
+    [
+        (["the-way-in-from-outside", "grant-permissions"], {"dead-end", "too-much-access"}),
+        ([], {"selector-typo", "wrong-port"}),
+    ],
+)
+def test_students_only_get_causes_whose_lessons_were_assigned_by_then(
+    monkeypatch, assigned, causes
+):
+    monkeypatch.setattr(assigned_work, "new_seed", count(1).__next__)
+    homework = Learner(items=[ALERT], purpose=FOR_GRADE)
+    course, untaught = homework.student.course, ["restrict-network-traffic"]
+    assign(course, LESSONS, assigned, due_in_days=-1)
+    assign(course, LESSONS, untaught, due_in_days=9)
+    assign(course, LESSONS, untaught, due_at=None, opens_at=homework.assignment.due_at)
+
+    dealt = set()
+    for _ in range(12):
+        dealt.add(homework.start(ALERT).row.task.cause)
+        attempts.finish(homework.attempt)
+
+    assert dealt == causes
 
 
 def test_homework_has_no_forecast_and_its_review_waits_for_the_due_date(homework, clock):

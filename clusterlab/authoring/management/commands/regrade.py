@@ -12,7 +12,7 @@ from clusterlab.practice.models import AttemptTask
 class Command(BaseCommand):
     """A task that can't be regraded keeps its score."""
 
-    help = "Grades the finished attempts at a task again, after you've corrected its checks."
+    help = "Grades the attempts at a task again, after you've corrected its checks."
 
     def add_arguments(self, parser: Any) -> None:
         """Add the task's name."""
@@ -39,5 +39,7 @@ class Command(BaseCommand):
 def _regrade(row: AttemptTask) -> str:
     task, result = regrading.grade_again(row)
     regrading.save(row, task, result)
+    if result is None:
+        return f"{row}: will be graded with the new checks"
     before = "not graded" if row.points is None else f"{row.points}/{row.max_points}"
     return f"{row}: {before} -> {result.points}/{task.points}"

@@ -3,11 +3,12 @@
 import pytest
 
 from clusterlab.authoring.models import AuthoredTask
-from clusterlab.courses.models import Change
+from clusterlab.courses.models import EXAM, Change
+from clusterlab.jobs.models import Job
 from tests.support.server.assignments import Learner
 from tests.support.server.author import DEFINITION, TEXT, Author
-from tests.support.server.candidate import run_jobs
-from tests.support.server.courses import assign, staff_client
+from tests.support.server.candidate import TASK, run_jobs
+from tests.support.server.courses import assign, enroll, staff_client
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -73,6 +74,44 @@ def test_a_regrade_names_the_assignments_that_still_have_the_old_checks():
     assert "old checks" not in regrade(learner)
     learner.assignment = second
     assert "old checks" not in regrade(learner)
+
+
+@pytest.mark.parametrize("stage", ["working", "moved on", "submitted"])
+def test_a_regrade_reaches_an_exam_that_has_no_grade_yet(clock, stage):
+    author = Author()
+    author.upload()
+    name = author.task.name
+    learner = Learner(kind=EXAM, items=[name, TASK], minutes=30).start().open()
+    author.edit({"task.yaml": DEFINITION.replace("tea", "coffee")})
+    learner.run("kubectl create configmap coffee")
+    if stage == "moved on":
+        learner.open(2)
+        run_jobs("tasks")
+    if stage == "submitted":
+        learner.act("submit")
+        # The regrade comes before the first grade.
+        Job.objects.all().delete()
+
+    regrade(learner)
+    learner.act("submit")
+    run_jobs("tasks")
+
+    assert learner.grade.points == 5
+
+
+def test_an_exam_keeps_its_revision_until_it_is_regraded(clock):
+    author = Author()
+    author.upload()
+    learner = Learner(kind=EXAM, items=[author.task.name], minutes=30).start()
+    author.edit({"task.yaml": DEFINITION.replace("tea", "coffee")})
+
+    def start_as(name):
+        learner.client = enroll(learner.student.course, name)[1]
+        return str(learner.start().row.task.definition.checks)
+
+    assert "coffee" not in start_as("Second")
+    regrade(learner)
+    assert "coffee" in start_as("Third")
 
 
 def test_work_that_cannot_be_regraded_keeps_its_score():

@@ -1,6 +1,7 @@
 """The grading rules."""
 
 from datetime import UTC, datetime, timedelta
+from itertools import product
 
 import pytest
 
@@ -95,10 +96,38 @@ def test_an_assignment_accepts_work_from_its_opening_until_it_closes():
 def test_each_student_is_graded_on_their_own_work():
     course = new_course()
     first, second = (enroll(course, name)[0] for name in ("Student 01", "Student 02"))
-    lessons, tasks = assign(course, LESSONS, ["a", "b"]), assign(course, items=["c"])
-    LessonRecord.objects.create(student=first, lesson="a", completed_at=dates.now())
-    LessonRecord.objects.create(student=first, lesson="b", is_finished=True)
+    a, b = "a-node-dies", "one-name-for-many"
+    lessons, tasks = assign(course, LESSONS, [a, b]), assign(course, items=["c"])
+    LessonRecord.objects.create(student=first, lesson=a, completed_at=dates.now())
+    LessonRecord.objects.create(student=first, lesson=b, is_finished=True)
     Submission.objects.create(student=second, assignment=tasks, scores={"c": [[0.7, 0]]})
     found = scoring.load_grades(course, [lessons, tasks], [first, second])
     assert [[each.points for each in row] for row in found.values()] == [[5, 0], [0, 7]]
     assert scoring.load_grade(second, tasks) == found[second.pk][1]
+
+
+@pytest.mark.parametrize(
+    ("scores", "points"),
+    [({"a": 0.5}, 10), ({"a": 0.5, "b": 0.25}, 10), ({"a": 0.5, "b": 1}, 12.5), ({"b": 1}, 5)],
+)
+def test_a_removed_item_only_counts_if_it_raises_the_grade(scores, points):
+    work = Work({name: [(share, IN_TIME)] for name, share in scores.items()}, True)
+    assert compute_grade(homework(), work, None, AFTER, {"b"}).points == points
+
+
+@pytest.mark.parametrize("kind", ["tasks", "exam"])
+@pytest.mark.parametrize("removed", [{"a"}, {"b"}, {"a", "b"}])
+def test_removing_items_never_lowers_a_grade(kind, removed):
+    assignment = homework(kind=kind, late_penalty_percent=30)
+    for a, b, at in product((0, 0.5, 1), (0, 0.25, 1), (IN_TIME, LATE)):
+        work = Work({"a": [(a, IN_TIME)], "b": [(b, at)]}, True)
+        before = compute_grade(assignment, work, None, AFTER)
+        assert compute_grade(assignment, work, None, AFTER, removed).points >= before.points
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("kind", [LESSONS, "tasks", "exam"])
+def test_work_that_has_left_the_server_is_excused(kind):
+    course = new_course()
+    student, assignment = enroll(course)[0], assign(course, kind, ["gone"], due_in_days=-1)
+    assert scoring.load_grade(student, assignment).state == scoring.EXCUSED
