@@ -11,7 +11,6 @@ PACKED = (
     "templates",
     "locale",
     "lessons",
-    "incidents",
     "alerts",
     "tasks",
     "week",

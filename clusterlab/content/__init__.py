@@ -1,1 +1,1 @@
-"""Lessons, incidents, tasks and cue sheets as files: finding, reading, checking and proving them."""
+"""Lessons, alerts, tasks and cue sheets as files: finding, reading, checking and proving them."""

@@ -16,7 +16,7 @@ from simulation.scenarios import encodings
 
 log = logging.getLogger(__name__)
 Content = TypeVar("Content")
-LESSON_FILE, INCIDENT_FILE, TASK_FILE = "lesson.yaml", "incident.yaml", "task.yaml"
+LESSON_FILE, TASK_FILE = "lesson.yaml", "task.yaml"
 ALERT_FILE, CAUSE_FILE = "alert.yaml", "cause.yaml"
 CHALLENGE_FOLDER = "challenge"
 IGNORED_PREFIXES = (".", "_")
@@ -107,7 +107,7 @@ def read_files(paths: list[Path], problems: list[Problem]) -> dict[str, str]:
 
 
 def read_manifests(definition: Path, problems: list[Problem]) -> dict[str, str]:
-    """Return the YAML files next to a lesson.yaml or an incident.yaml, by name."""
+    """Return the YAML files next to a lesson.yaml, by name."""
     paths = find_files(definition.parent, "*.yaml")
     return read_files([each for each in paths if each != definition], problems)
 

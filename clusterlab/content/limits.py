@@ -1,4 +1,4 @@
-"""Limits for lessons, incidents and tasks. Use them as `limits.NAME`, so that tests can lower them."""
+"""Limits for lessons, alerts and tasks. Use them as `limits.NAME`, so that tests can lower them."""
 
 TEXT_WORDS_MAX = 55
 """Words in a step's English text. Learners won't read more next to a moving picture."""

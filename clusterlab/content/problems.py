@@ -1,4 +1,4 @@
-"""Problems in lessons, incidents, tasks and cue sheets, with locations and messages that an author can act on."""
+"""Problems in lessons, alerts, tasks and cue sheets, with locations and messages that an author can act on."""
 
 from difflib import get_close_matches
 from typing import Literal, NamedTuple

@@ -1,6 +1,6 @@
 """Lesson tester: `python -m clusterlab.lessons.prove [FOLDER ...]`.
 
-Loads each lesson, incident, alert or task, lints its text, and plays it on the engine. Without arguments, it tests
+Loads each lesson, alert or task, lints its text, and plays it on the engine. Without arguments, it tests
 everything that is bundled. It prints a line for each check that passes, and the file and line of each problem.
 """
 
@@ -8,22 +8,18 @@ import os
 from collections.abc import Callable
 from pathlib import Path
 
-import msgspec
-
-from clusterlab.content import incidents
 from clusterlab.content.alerts.proof import find_causes, prove_alerts
 from clusterlab.content.alerts.registry import ALERTS_DIR
 from clusterlab.content.challenges import practice
 from clusterlab.content.challenges.proof import prove_challenge, solve_challenge, visit_challenge
 from clusterlab.content.control_proof import ControlCheck
-from clusterlab.content.files import CAUSE_FILE, INCIDENT_FILE, LESSON_FILE, TASK_FILE, find_folders
+from clusterlab.content.files import CAUSE_FILE, TASK_FILE
 from clusterlab.content.lessons import archive, hands_on, lint, proof, registry, visibility
 from clusterlab.content.lessons.loader import COURSE, Lesson
 from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.problems import InvalidContent, Problem
-from clusterlab.content.tasks.incident import build_task
-from clusterlab.content.tasks.proof import prove_task, try_harms
+from clusterlab.content.tasks.proof import prove_task
 from clusterlab.content.tasks.registry import TASKS_DIR, task_folders
 from clusterlab.content.week.job_proof import prove_job
 from clusterlab.content.week.proof import SEEDS as WEEK_SEEDS
@@ -115,45 +111,13 @@ def _play_main_path(edition: Lesson) -> list[Problem]:
     return played.problems + solve_challenge(edition)
 
 
-def prove_incident(
-    folder: Path, say: Say, seeds: int = 100, tries_harms: bool = False
-) -> list[Problem]:
-    """Prove what the first seeds make of an incident: each case once, in two labs."""
-    problems: list[Problem] = []
-    cases: set[bytes] = set()
-    say(f"\n{folder.name}")
-    for seed in range(1, seeds + 1):
-        try:
-            lesson = incidents.build_incident(folder, seed)
-        except InvalidContent as mistakes:
-            return mistakes.problems
-        case = msgspec.json.encode((lesson.structure, lesson.words))
-        if case in cases:
-            continue
-        cases.add(case)
-        problems += lint.lint_lesson(lesson)
-        for number in proof.SEEDS:
-            played = proof.Playthrough(lesson, number)
-            played.play()
-            problems += played.problems
-    if tries_harms and not problems:
-        harms = try_harms(build_task(folder, folder.name, 1))
-        problems = [Problem(f"{folder.name}/{INCIDENT_FILE}", 0, text) for text in harms]
-    if not problems:
-        say(f"  {seeds} seeds, {len(cases)} cases: each one stays broken until a solution fixes it")
-    return sorted(set(problems))
-
-
 def folders_of(path: Path) -> list[Path]:
-    """Return the lesson, incident, cause and task folders at a path. Raise InvalidContent if there are none."""
+    """Return the lesson, cause and task folders at a path. Raise InvalidContent if there are none."""
     if path == WEEK_DIR or (archive.parse_name(path) and path.is_file()):
         return [path]
     if causes := find_causes(path):
         return causes
-    found = find_folders(path, INCIDENT_FILE)
-    # The incidents' shared text makes their parent folder look like a lesson.
-    lessons = find_folders(path, LESSON_FILE) if found else registry.find_lesson_folders(path)
-    found += [*lessons, *archive.folders(path), *task_folders(path)]
+    found = [*registry.find_lesson_folders(path), *archive.folders(path), *task_folders(path)]
     if not found:
         raise InvalidContent(
             [Problem(str(path), 0, 'The folder is empty. Create a lesson with "lesson new".')]
@@ -167,8 +131,6 @@ def _prove_folder(folder: Path, say: Say, seeds: int) -> list[Problem]:
     if (folder / TASK_FILE).is_file():
         is_job = folder.parent == TASKS_DIR and folder.name in JOBS
         return prove_task(folder, say, seeds) or (prove_job(folder.name, say) if is_job else [])
-    if (folder / INCIDENT_FILE).is_file():
-        return prove_incident(folder, say, tries_harms=True)
     return prove(folder, say)
 
 
@@ -182,7 +144,6 @@ def report(arguments: list[str], say: Say = print, seeds: int = 0) -> bool:
     bundled = [
         *registry.course_folders(),
         *archive.folders(registry.COURSE_DIR),
-        *incidents.incident_folders(),
         *find_causes(ALERTS_DIR),
         *task_folders(TASKS_DIR),
         WEEK_DIR,

@@ -1,4 +1,4 @@
-"""Variants of tasks and incidents: a seed picks the variables that fill in their placeholders."""
+"""Variants of tasks and alerts: a seed picks the variables that fill in their placeholders."""
 
 import re
 from collections.abc import Mapping, Sequence

@@ -1,1 +1,1 @@
-"""Lessons and incidents: loading, validation, pages and learner progress."""
+"""Lessons: loading, validation, pages and learner progress."""

@@ -77,6 +77,8 @@ class Run(models.Model):
     """The instructor has taken over this run's lab, so the learner can't switch to another lab."""
     left_open = models.BooleanField(default=False, db_default=False)
     """It was not done when its class ended, and its learner has not gone on in it since."""
+    recap = models.JSONField(null=True)
+    """For an exercise that no longer exists: its "texts" by language, and the learner's "commands" and "files"."""
     begun_at = models.DateTimeField(auto_now_add=True)
     changed_at = models.DateTimeField(auto_now=True)
     done_at = models.DateTimeField(null=True, blank=True)

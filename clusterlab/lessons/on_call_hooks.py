@@ -28,11 +28,6 @@ class Finding(NamedTuple):
 class OnCall(Protocol):
     """Implemented by on_call/hooks.py."""
 
-    def offer_incident(
-        self, request: HttpRequest, name: str, status: int = 200, **more: Any
-    ) -> HttpResponse:
-        """Offer the alert that has an incident's cause. `more` adds to the page's context."""
-
     def list_recaps(self, person: Person, language: str) -> list[dict[str, Any]]:
         """Return the rule of each cause that a learner has reviewed, newest first."""
 

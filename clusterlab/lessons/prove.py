@@ -11,7 +11,7 @@ import django
 def main(arguments: list[str]) -> int:
     """Prove what the folders of a command line hold; return 1 if anything is wrong."""
     parser = ArgumentParser(
-        prog="make lessons ARGS=…", description="Test lessons, incidents, alerts and tasks."
+        prog="make lessons ARGS=…", description="Test lessons, alerts and tasks."
     )
     parser.add_argument("folder", nargs="*", help="what to test (default: everything bundled)")
     parser.add_argument("--seeds", type=int, default=0, help="how many seeds to test tasks with")

@@ -1,24 +1,19 @@
 """On call's side of lessons/on_call_hooks.py."""
 
 from collections.abc import Callable, Iterable
-from itertools import count
 from typing import Any
 
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
 from django.urls import reverse
 
-from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
-from clusterlab.content.alerts.registry import AlertInfo, cause_for, list_alerts
-from clusterlab.content.incidents import NAME_PATTERN
+from clusterlab.content.alerts.registry import list_alerts
 from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.texts import Text
-from clusterlab.content.variants import SEEDS
 from clusterlab.lessons.on_call_hooks import Finding
-from clusterlab.on_call import catalog, closed_alerts, graded, labs, views
+from clusterlab.on_call import closed_alerts, graded, labs, views
 from clusterlab.on_call.models import Investigation
 from clusterlab.practice.models import AttemptTask
 from simulation.lab.lab import Lab
@@ -27,14 +22,6 @@ from simulation.scenarios.runner import Snapshot
 
 class Hooks:
     """The protocol `OnCall` describes these methods."""
-
-    def offer_incident(
-        self, request: HttpRequest, name: str, status: int = 200, **more: Any
-    ) -> HttpResponse:
-        """If no alert has the cause, list them all."""
-        alert, action = _shared_link(name)
-        context = catalog.build_context(visitors.get_person(request), alert) | {"action": action}
-        return render(request, "on_call/alerts.html", context | more, status=status)
 
     def list_recaps(self, person: Person, language: str) -> list[dict[str, Any]]:
         """Each cause leads to its latest review."""
@@ -99,18 +86,6 @@ class Hooks:
     def grade_task(self, row: AttemptTask, start: Snapshot, final: Snapshot) -> Grade:
         """See graded.py."""
         return graded.grade(row, start, final)
-
-
-def _shared_link(incident: str) -> tuple[AlertInfo | None, str]:
-    """Return the alert with an incident's cause, and the first link from the incident's seed on that picks it."""
-    name = NAME_PATTERN.fullmatch(incident)
-    assert name is not None
-    for alert in list_alerts():
-        if cause := next((each for each in alert.causes if each.incident == int(name[1])), None):
-            seeds = (1 + n % (SEEDS - 1) for n in count(int(name[2]) - 1))
-            seed = next(each for each in seeds if cause_for(alert.name, each) == cause.name)
-            return alert, reverse("shared-alert", args=[alert.name, seed])
-    return None, reverse("on-call")
 
 
 def _recap(investigation: Investigation, language: str) -> dict[str, Any]:

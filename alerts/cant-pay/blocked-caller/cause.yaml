@@ -1,4 +1,3 @@
-incident: 24
 lesson: restrict-network-traffic
 choices:
   namespace: [ingress, nginx-ingress]

@@ -1,4 +1,3 @@
-incident: 12
 lesson: the-way-in-from-outside
 choices:
   wrong: [payments, pay-v2]

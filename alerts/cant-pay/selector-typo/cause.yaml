@@ -1,4 +1,3 @@
-incident: 1
 lesson: one-name-for-many
 easy: true
 choices:

@@ -1,4 +1,3 @@
-incident: 25
 lesson: grant-permissions
 choices:
   user: [jun, mina]

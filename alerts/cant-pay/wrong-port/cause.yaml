@@ -1,4 +1,3 @@
-incident: 5
 lesson: one-name-for-many
 easy: true
 choices:

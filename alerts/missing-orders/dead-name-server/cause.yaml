@@ -1,4 +1,3 @@
-incident: 9
 lesson: one-name-for-many
 breaks: [kubectl scale deployment coredns -n kube-system --replicas=0]
 shows: failing("shop.local/orders") > 0

@@ -1,4 +1,3 @@
-incident: 16
 lesson: who-can-read-a-secret
 breaks:
   # This is what `echo open-sesame | base64` prints.

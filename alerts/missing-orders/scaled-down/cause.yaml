@@ -1,4 +1,3 @@
-incident: 20
 lesson: run-a-statefulset
 breaks: [kubectl scale statefulset db --replicas=1]
 answer: {objects: [StatefulSet/db], fault: replicas}

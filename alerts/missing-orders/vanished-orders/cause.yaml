@@ -1,4 +1,3 @@
-incident: 19
 lesson: keep-data-in-a-volume
 cured_blindly: true
 breaks:

@@ -1,4 +1,3 @@
-incident: 23
 lesson: drain-a-node
 breaks:
   - kubectl cordon worker-1 worker-2 worker-3

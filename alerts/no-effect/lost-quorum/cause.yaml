@@ -1,4 +1,3 @@
-incident: 3
 lesson: why-three-not-four
 last: true
 cases:

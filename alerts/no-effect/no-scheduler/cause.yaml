@@ -1,4 +1,3 @@
-incident: 13
 lesson: who-decides-who-works
 choices:
   folder: [/root, /tmp]

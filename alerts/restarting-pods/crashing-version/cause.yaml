@@ -1,4 +1,3 @@
-incident: 8
 lesson: debug-a-pod
 cured_blindly: true
 easy: true

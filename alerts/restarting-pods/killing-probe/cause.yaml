@@ -1,4 +1,3 @@
-incident: 4
 lesson: probe-a-container
 cured_blindly: true
 cases:

@@ -1,4 +1,3 @@
-incident: 18
 lesson: set-requests-and-limits
 cured_blindly: true
 cases:

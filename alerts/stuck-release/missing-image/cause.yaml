@@ -1,4 +1,3 @@
-incident: 2
 lesson: debug-a-pod
 choices:
   image: ["shop.local/v2/web:v2.1", "shop.local/v2/wbe:2.1", "shop.locl/v2/web:2.1"]

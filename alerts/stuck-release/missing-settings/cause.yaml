@@ -1,4 +1,3 @@
-incident: 11
 lesson: change-a-configmap
 choices:
   name: [shop-staging, shop-settings]

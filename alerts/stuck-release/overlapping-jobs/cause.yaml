@@ -1,4 +1,3 @@
-incident: 21
 lesson: run-a-job
 breaks:
   - >-

@@ -1,4 +1,3 @@
-incident: 6
 lesson: set-requests-and-limits
 choices:
   cpu: ["4", "400"]

@@ -1,4 +1,3 @@
-incident: 22
 lesson: place-pods-on-nodes
 # Each toleration gets one part of the taint wrong.
 cases:

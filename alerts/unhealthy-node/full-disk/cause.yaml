@@ -1,4 +1,3 @@
-incident: 10
 lesson: set-requests-and-limits
 choices:
   node: [worker-2, worker-3]

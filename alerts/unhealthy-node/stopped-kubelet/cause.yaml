@@ -1,4 +1,3 @@
-incident: 7
 lesson: a-node-dies
 cured_blindly: true
 choices:

@@ -60,9 +60,8 @@ def transfer_member(room: Classroom, lesson: str, old: Member, person: Person) -
 
 
 def _move_work(lesson: str, old: Member, person: Person) -> None:
-    """Move the class's lesson, the alerts and incidents that were started in class, and the copies of the shared lab."""
-    runs = class_control.class_runs(lesson, [old.person_id])
-    in_class = list(runs.filter(Q(lesson=lesson) | Q(begun_at__gte=old.joined_at)))
+    """Move the class's lesson, the alerts that were started in class, and the copies of the shared lab."""
+    in_class = list(class_control.class_runs(lesson, [old.person_id]))
     alerts = on_call_hooks.on_call.investigations_of([old.person_id])
     if course_hooks.courses.is_enrolled(old.person_id):
         # They're no longer in the class, so it can't release their lesson later.

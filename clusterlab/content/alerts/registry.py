@@ -26,7 +26,6 @@ class CauseInfo(Record):
     name: str
     lesson: str
     is_easy: bool
-    incident: int | None
     is_cured_blindly: bool = False
 
 
@@ -60,7 +59,7 @@ def _describe(folder: Path) -> AlertInfo:
         folder.name,
         {language: title for language, (title, _) in texts.items()},
         [
-            CauseInfo(name, each.lesson, each.easy, each.incident, each.cured_blindly)
+            CauseInfo(name, each.lesson, each.easy, each.cured_blindly)
             for name, each in causes.items()
         ],
     )

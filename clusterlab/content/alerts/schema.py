@@ -96,7 +96,6 @@ class Cause(Record):
     repair: list[str]
     setup: list[str] = []
     """Commands that follow the alert's `setup`, for a part of the healthy cluster that only this cause has."""
-    incident: int | None = None
     easy: bool = False
     cured_blindly: bool = False
     """The blind script or a rollback to the first revisions restores service, so no course assigns this cause."""

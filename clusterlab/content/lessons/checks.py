@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from clusterlab.content import packs
+from clusterlab.content.files import LESSON_FILE
 from clusterlab.content.lessons import scenes
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.scenes import END, GOAL, LATE, RETRY, Scene
@@ -59,7 +60,7 @@ class LessonChecks:
         return Runner(lab, self._read_files)
 
     def _read_files(self, name: str) -> dict[str, str] | None:
-        return read_relative_files(self._folder / self.lesson.file, name)
+        return read_relative_files(self._folder / LESSON_FILE, name)
 
     @cached_property
     def _folder(self) -> Path:

@@ -38,9 +38,7 @@ BASICS, REAL_APPS = 1, 2
 """The numbers of the built-in courses."""
 BASICS_LENGTH = 12
 """The number of lessons in the first course. The second course continues their numbering."""
-INCIDENT_PREFIX = "incident-"
-"""The prefix of every incident's name (incidents.py)."""
-COURSE, SCHOOL, INCIDENT = "course", "school", "incident"
+COURSE, SCHOOL = "course", "school"
 """Where a lesson is from."""
 
 
@@ -68,8 +66,6 @@ class Lesson(msgspec.Struct, eq=False):
     """Every condition and value in it, by its place."""
     files: dict[str, str] = {}
     """What the other YAML files of its folder say, by name: its labs and its editor are given them."""
-    file: str = LESSON_FILE
-    """What its structure was written in."""
     source: str = COURSE
     languages: tuple[str, ...] = LANGUAGES
     """Those that it is written in."""
@@ -108,7 +104,7 @@ class Lesson(msgspec.Struct, eq=False):
 
     def problem(self, text: str, *path: str | int) -> Problem:
         """Return a problem with a part of its YAML file."""
-        return Problem(f"{self.folder.name}/{self.file}", find_line(self.lines, path), text)
+        return Problem(f"{self.folder.name}/{LESSON_FILE}", find_line(self.lines, path), text)
 
     def positions(self) -> list[str]:
         """Return every step/phase position, in order."""
@@ -227,8 +223,6 @@ def parse_folder_name(folder: Path, source: str) -> tuple[int, str]:
         )
     elif len(found[2]) > limits.NAME_LETTERS_MAX:
         text = f"The folder name is too long. Use at most {limits.NAME_LETTERS_MAX} characters."
-    elif found[2].startswith(INCIDENT_PREFIX):
-        text = f'Names that start with "{INCIDENT_PREFIX}" are reserved. Rename the folder.'
     if found is None or text:
         raise InvalidContent([Problem(folder.name, 0, text)])
     return int(found[1] or 0), found[2]

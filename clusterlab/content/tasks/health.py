@@ -75,7 +75,8 @@ def find_trouble(task: Task, lab: Lab, start: Snapshot) -> Damage | None:
 
 def find_damage(task: Task, opened: Lab, lab: Lab) -> list[Damage]:
     """Run a private copy of a lab, and return what it has lost since it opened."""
-    # An incident opens with its fault. A repair may undo any part of that, and needn't undo all of it.
+    # A stored attempt at an incident opens with its fault.
+    # A repair may undo any part of that, and needn't undo all of it.
     is_incident = task.definition.kind == INCIDENT
     baseline = read_scenario(opened.genesis) if is_incident else Baseline(opened.world)
     comparison = Comparison(baseline, Runner(lab), list_exemptions(task), STAYS_READY)

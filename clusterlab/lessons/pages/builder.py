@@ -9,7 +9,7 @@ import msgspec
 from clusterlab.content.lessons.checks import VALUE
 from clusterlab.content.lessons.choices import read_scene
 from clusterlab.content.lessons.command_parts import split_command, verb_of
-from clusterlab.content.lessons.loader import INCIDENT, Lesson, lesson_scenario
+from clusterlab.content.lessons.loader import Lesson, lesson_scenario
 from clusterlab.content.lessons.pieces import SCRIPT_SUFFIX, build_pieces
 from clusterlab.content.lessons.schema import editor_file, needs_typing
 from clusterlab.content.lessons.solution_actions import (
@@ -31,8 +31,7 @@ from simulation.formats import scenario_yaml
 def describe_pieces(run: Run, lesson: Lesson) -> list[dict[str, Any]]:
     """Return the pieces for a run's task. A challenge only has them once the learner has asked."""
     step = lesson.structure.step(run.step)
-    # In an incident, finding the object at fault is the exercise.
-    if step is None or lesson.source == INCIDENT:
+    if step is None:
         return []
     if run.phase == "do" and step.do and needs_typing(step):
         lines = step.do.solution or [_fill_values(step.do.terminal, run)]

@@ -9,7 +9,6 @@ from django.utils import timezone
 from django.utils.translation import gettext
 
 from clusterlab.accounts.models import OwnedLab, Person
-from clusterlab.content import incidents
 from clusterlab.content.lessons import courses, registry
 from clusterlab.content.lessons.loader import BASICS, PROJECT, REAL_APPS, Lesson
 from clusterlab.content.lessons.parts import PARTS
@@ -44,7 +43,7 @@ def build_context(
         for name, each in registry.school_lessons().items()
     ]
     current = current_course(runs.values())
-    # Leave out incidents, which aren't the class's lesson, and a course that the learner has moved on from.
+    # Leave out a course that the learner has moved on from.
     ahead = {each["name"] for each in [*shown, *school] if not 0 < each["course"] < current}
     of_class = _latest((e for e in runs.values() if e.left_open and e.lesson in ahead), language)
     suggested = BASICS if step and step.is_return else current
@@ -119,8 +118,8 @@ def _latest(runs: Iterable[Run], language: str) -> dict[str, Any] | None:
 
 
 def find_lesson(name: str) -> Lesson | None:
-    """Return the lesson or incident with this name."""
-    return registry.all_lessons().get(name) or incidents.find_incident(name)
+    """Return the lesson with this name."""
+    return registry.all_lessons().get(name)
 
 
 def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:

@@ -11,7 +11,6 @@ import msgspec
 from django.utils.translation import gettext
 
 from clusterlab.content.lessons import courses, registry
-from clusterlab.content.lessons.loader import INCIDENT
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, LATE, RETRY
 from clusterlab.content.lessons.schema import NEW, Step, editor_file
@@ -27,7 +26,6 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import builder, challenge_page, next_steps, questions, review
 from clusterlab.lessons.runs import (
     class_control,
-    incident_verdict,
     job_queue,
     own_shop,
     play_first,
@@ -132,14 +130,12 @@ def _do(lesson: Lesson, step: Step, said: Section) -> dict[str, Any]:
         files = {file: lesson.files[file]}
     elif control == EDITOR and task.applies:
         files = {file: starting_files(lesson)[step.id].get(file, "")}
-    # In an incident, finding the object at fault is the exercise.
-    is_secret = lesson.source == INCIDENT
-    solutions = [] if is_secret else [line for way in (task.solution, *task.also) for line in way]
-    subjects = [] if is_secret else [task.goal, task.terminal, task.control, *solutions]
+    solutions = [line for way in (task.solution, *task.also) for line in way]
+    subjects = [task.goal, task.terminal, task.control, *solutions]
     return {
         "text": said.text,
         "solutions": [line.partition("\n")[0] for line in solutions],
-        "solved": [] if is_secret else _solved_files(lesson, step.id),
+        "solved": _solved_files(lesson, step.id),
         "about": names_in(subjects, lesson.files),
         "control": task.control,
         "terminal": task.terminal,
@@ -249,7 +245,6 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "wrong": bool(run.answers.get(current_position(run), {}).get("wrong"))
         and run.phase == "see",
         "retry": RETRY in run.read and run.phase == "do",
-        "setback": incident_verdict.describe_setback(run, lesson, language),
         "fault": _fault_notice(run),
         "recall": questions.describe_recall(run, lesson, here, language)
         if run.phase == "recall" and not waits

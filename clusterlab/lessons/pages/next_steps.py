@@ -12,7 +12,7 @@ from django.utils.translation import gettext
 from clusterlab.accounts.models import Person
 from clusterlab.content.alerts.registry import list_alerts
 from clusterlab.content.lessons import courses, registry
-from clusterlab.content.lessons.loader import BASICS, INCIDENT, PROJECT, REAL_APPS, Lesson
+from clusterlab.content.lessons.loader import BASICS, PROJECT, REAL_APPS, Lesson
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home
 from clusterlab.lessons.pages.left_off import (
@@ -68,7 +68,7 @@ class _Lessons:
             # The course goes on after a class's lesson, whether or not the student finished it.
             if run.left_open or not is_open:
                 yield from self._after(lesson, run.changed_at, week)
-            if is_open and not (run.left_open and lesson.source == INCIDENT):
+            if is_open:
                 yield Activity(LESSON, run.changed_at, partial(self._describe, lesson))
         lessons = registry.course_lessons()
         if not self.done & lessons.keys():
@@ -135,9 +135,6 @@ def _label(lesson: Lesson, is_begun: bool) -> str:
 
 def serialize_next_steps(lesson: Lesson, language: str, run: Run | None) -> dict[str, Any]:
     """Return the ending's links. Without a run, they follow the courses' order."""
-    if lesson.source == INCIDENT:
-        again = {"title": lesson.words[language].title, "href": reverse("on-call")}
-        return {"next": again, "early": None, "offer": None}
     step = choose_next_step(run and run.person, language, ending=lesson)
     early = courses.early_lessons().get(lesson.name)
     if early and run and run.person.runs.filter(lesson=early.name).exclude(done_at=None).exists():

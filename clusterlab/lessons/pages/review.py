@@ -2,13 +2,12 @@
 
 from typing import Any
 
+from django.urls import reverse
 from django.utils.html import json_script
 
 from clusterlab.accounts.models import Person
-from clusterlab.content import incidents
 from clusterlab.content.lessons import lint
 from clusterlab.content.lessons.documentation import build_links
-from clusterlab.content.lessons.loader import INCIDENT
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.texts import Section, Text
 from clusterlab.labs.translations import UnicodeJSONEncoder, translate_glossary
@@ -30,7 +29,7 @@ EMPTY_RECAP: dict[str, Any] = {
 def build_context(person: Person | None, language: str) -> dict[str, Any]:
     """Return the template context for the review page.
 
-    "recaps" covers the course's lessons, the school's lessons, and then incidents and alerts, newest first.
+    "recaps" covers the course's lessons, the school's lessons, and then closed runs and alerts, newest first.
     "terms" holds pairs of a title and an explanation. "missed" is whether any questions will be asked again.
     """
     runs = list(Run.objects.filter(person=person).order_by("-begun_at")) if person else []
@@ -42,10 +41,10 @@ def build_context(person: Person | None, language: str) -> dict[str, Any]:
         if name in by_name
         and _is_read(by_name[name], edition := progress.edition_of(by_name[name], lesson))
     ]
-    learned += _repaired([run for run in runs if run.lesson not in known])
     explained = translate_glossary()
     earned = lint.learned_terms(learned, language)
     recaps = [build_recap(by_name[lesson.name], lesson, language) for lesson in learned]
+    recaps += [_stored_recap(run, language) for run in runs if run.recap]
     if person is not None:
         recaps += [
             EMPTY_RECAP | each for each in on_call_hooks.on_call.list_recaps(person, language)
@@ -85,14 +84,15 @@ def _is_read(run: Run, lesson: Lesson) -> bool:
     return not progress.is_at_opening_review(run) and here in places and places.index(here) > rule
 
 
-def _repaired(runs: list[Run]) -> list[Lesson]:
-    """Return one incident of each kind: its rule is the same whatever the case was."""
-    found: dict[str, Lesson] = {}
-    for run in runs:
-        incident = incidents.find_incident(run.lesson)
-        if incident is not None and _is_read(run, incident):
-            found.setdefault(incident.folder.name, incident)
-    return list(found.values())
+def _stored_recap(run: Run, language: str) -> dict[str, Any]:
+    assert run.recap is not None
+    work = {name: run.recap[name] for name in ("commands", "files")}
+    return {**EMPTY_RECAP, **run.recap["texts"][language], **work, "url": closed_run_url(run)}
+
+
+def closed_run_url(run: Run) -> str:
+    """Return the address of a closed run's lab, or of its recap once the lab has expired."""
+    return f"/lab/{run.link.lab_id}?k={run.link.secret}" if run.link else reverse("learned")
 
 
 def _items(rules: list[Section], part: str) -> list[Text]:
@@ -101,20 +101,19 @@ def _items(rules: list[Section], part: str) -> list[Text]:
 
 def build_recap(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
     """Return a lesson's rule and its picture, with the learner's own predictions and notes."""
-    words, is_incident = lesson.words[language], lesson.source == INCIDENT
+    words = lesson.words[language]
     steps = [step for step in lesson.structure.main_steps if step.rule]
     steps = steps or [step for step in lesson.structure.steps if step.rule][:1]
     # The rule of a lesson's first part has had its own screen, so it doesn't lead.
     steps.sort(key=lambda step: play_first.is_part_break(lesson, step))
     rules = [words.steps[step.id].parts["rule"] for step in steps]
     picture = None
-    # Each incident has a different seed, so learners can't share its stills.
-    if steps and steps[0].rule and not is_incident:
+    if steps and steps[0].rule:
         picture = stills.describe_still(lesson, steps[0].rule.about or f"{steps[0].id}/rule")
     predictions = verdicts.scorecard(run, lesson, language)
     return {
         "number": lesson.shown_number,
-        "title": incidents.cause_of(lesson, language) if is_incident else words.title,
+        "title": words.title,
         "url": f"/lesson/{lesson.name}",
         "rule": rules[0].text if rules else [],
         "also": [*(text for rule in rules[1:] for text in rule.text), *_items(rules, "also")],

@@ -11,7 +11,6 @@ import msgspec
 from django.dispatch import Signal
 
 from clusterlab.content.lessons import scenes
-from clusterlab.content.lessons.loader import INCIDENT
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, GOAL, RETRY
 from clusterlab.content.lessons.schema import FIRST, NEW, PHASES, Step
@@ -356,7 +355,6 @@ def _escape(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
         following
         and set(phases[phases.index(run.phase) :]) & set(ACTIVE_PHASES)
         and not (following.start or following.challenge or following.optional != step.optional)
-        and lesson.source != INCIDENT
         and run.job.get("subject") != following.id
     ):
         job_queue.request(run, job_queue.REBUILD, following.id)

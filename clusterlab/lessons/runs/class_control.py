@@ -5,10 +5,9 @@ from datetime import datetime
 from typing import Any
 
 import msgspec
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 
 from clusterlab.accounts.models import Person
-from clusterlab.content.lessons.loader import INCIDENT_PREFIX
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.lessons.scenes import RETRY
 from clusterlab.content.lessons.schema import FIRST, NEW
@@ -50,9 +49,8 @@ def limit_progress(lesson: str, persons: Iterable[int], until: str) -> None:
 
 
 def class_runs(lesson: str, persons: Iterable[int]) -> QuerySet[Run]:
-    """Return the runs of a class's learners: its lesson, and any incidents."""
-    in_class = Q(lesson=lesson) | Q(lesson__startswith=INCIDENT_PREFIX)
-    return Run.objects.filter(in_class, person__in=persons)
+    """Return the runs of a class's learners in its lesson."""
+    return Run.objects.filter(lesson=lesson, person__in=persons)
 
 
 def mark_left_open(lesson: str, persons: Iterable[int], since: datetime) -> None:
@@ -68,7 +66,7 @@ def is_valid_position(lesson: Lesson, place: str) -> bool:
 
 
 def set_frozen(lesson: str, persons: Iterable[int], is_frozen: bool) -> None:
-    """Freeze or unfreeze these learners' lessons and incidents."""
+    """Freeze or unfreeze these learners' lessons."""
     class_runs(lesson, persons).update(frozen=is_frozen)
 
 

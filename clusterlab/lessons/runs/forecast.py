@@ -10,7 +10,7 @@ from contextlib import suppress
 import msgspec
 
 from clusterlab.content.lessons import scenes
-from clusterlab.content.lessons.loader import INCIDENT, Lesson
+from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.lessons import limits
@@ -27,9 +27,9 @@ IMPOSSIBLE = "/impossible"
 """The entry of `Run.read` for a wait whose outcome can't happen."""
 
 
-def request(run: Run, lesson: Lesson, step: Step) -> None:
+def request(run: Run, step: Step) -> None:
     """Ask for a forecast of the wait that is about to start."""
-    if step.run is None or lesson.source == INCIDENT:
+    if step.run is None:
         return
     # A timed wait always ends, unless it counts from a goal that was skipped.
     if step.run.until or (step.do and step.do.goal and step.id not in run.marks):

@@ -9,7 +9,7 @@ from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.lessons.models import Run
 
 OPEN, TEST, RECORD, REBUILD = "open", "test", "record", "rebuild"
-FORECAST, VERIFY = "forecast", "verify"
+FORECAST = "forecast"
 TASK_NAME = "lessons.work"
 
 

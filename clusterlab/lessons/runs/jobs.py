@@ -12,7 +12,6 @@ from django.db.models import QuerySet
 
 from clusterlab.content.challenges import verdict as verdicts
 from clusterlab.content.challenges.results import Meter
-from clusterlab.content.incidents import find_incident
 from clusterlab.content.lessons import proof, scenes
 from clusterlab.content.lessons.registry import Lesson, all_lessons
 from clusterlab.content.lessons.schema import Step
@@ -30,7 +29,6 @@ from clusterlab.lessons.runs import (
     challenge,
     file_copies,
     forecast,
-    incident_verdict,
     job_queue,
     notes,
     own_shop,
@@ -60,7 +58,7 @@ def work(run_id: int, job_id: str) -> object:
     if run is None or not (kind := job_queue.pending(run)):
         return None
     try:
-        lesson = progress.edition_of(run, find_incident(run.lesson) or all_lessons()[run.lesson])
+        lesson = progress.edition_of(run, all_lessons()[run.lesson])
         step = lesson.structure.step(run.step)
         assert step is not None
         apply = _JOBS[kind](run, lesson, step)
@@ -99,7 +97,7 @@ def _wait_for_pin(run: Run, waiting: QuerySet[Run]) -> object:
         log.error("The lab of a %s job of %s was never saved", run.job["kind"], run.lesson)
         waiting.update(job=run.job | {"error": "failed"})
         return None
-    if run.job["kind"] in (job_queue.TEST, job_queue.VERIFY):
+    if run.job["kind"] == job_queue.TEST:
         # The request is lost if a host died after receiving it.
         run_labs.save_moment(run, run.job["subject"])
     waiting.update(job=run.job | {"waits": waits})
@@ -207,18 +205,6 @@ def _record(run: Run, lesson: Lesson, step: Step) -> Apply:
     return lambda run: None
 
 
-def _verify(run: Run, lesson: Lesson, step: Step) -> Apply:
-    assert run.link is not None
-    lab = run.link.lab_id
-    final = forks.retry_until_pinned(lambda: forks.load_pin(lab, run.job["subject"]))
-    start = forks.retry_until_pinned(lambda: forks.load_pin(run.pins[step.id], step.id))
-    result = grade(incident_verdict.task_of(lesson), start, final)
-    if not result.has_passed:
-        return lambda run: incident_verdict.reject(run, lesson, step, result)
-    read = incident_verdict.read_cost(run, step, final)
-    return lambda run: progress.finish_phase(run, lesson, step, read)
-
-
 def _forecast(run: Run, lesson: Lesson, step: Step) -> Apply:
     assert run.link is not None and step.run is not None
     seen = {} if step.run.acts else {"seen": run.link.lab.head}
@@ -275,5 +261,4 @@ _JOBS = {
     job_queue.RECORD: _record,
     job_queue.REBUILD: _rebuild,
     job_queue.FORECAST: _forecast,
-    job_queue.VERIFY: _verify,
 }

@@ -40,7 +40,7 @@ def choose_question(run: Run, lesson: Lesson) -> dict[str, str]:
     found: list[tuple[int, bool, Any, str, str]] = []
     for other in others:
         earlier = known.get(other.lesson)
-        # An incident belongs to no place of the course: all lessons were before it.
+        # A lesson without a number comes after all the others.
         if earlier is None or (
             lesson.number and place_of(earlier.number) >= place_of(lesson.number)
         ):

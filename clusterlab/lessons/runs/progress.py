@@ -8,7 +8,6 @@ from typing import Any
 
 from clusterlab import clock
 from clusterlab.content.lessons import registry, scenes
-from clusterlab.content.lessons.loader import INCIDENT
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.content.lessons.scenes import ASKED, END, GOAL, LATE, RETRY
 from clusterlab.content.lessons.schema import FIRST, Step, count_steps, editor_file
@@ -16,7 +15,6 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import (
     challenge,
     forecast,
-    incident_verdict,
     job_queue,
     missed_questions,
     notes,
@@ -315,7 +313,7 @@ def begin_phase(run: Run, lesson: Lesson, step: Step, phase: str, pin: str = "")
     is_typing = SOLVING in run.read and step.do and len(scenes.solution_lines(step.do)) > 1
     run.step, run.phase, run.stop, run.read = step.id, phase, "", []
     if phase == "run" and not is_typing:
-        forecast.request(run, lesson, step)
+        forecast.request(run, step)
     run_labs.send_scene(run, lesson, current_scene(run, lesson, step), pin)
 
 
@@ -337,9 +335,6 @@ def follow_lab(run: Run, lesson: Lesson, step: Step) -> None:
     came = run_labs.reached_stops(run)
     new = sorted((each["at"], name) for name, each in came.items() if name not in run.read)
     for _, name in new:
-        if name == GOAL and lesson.source == INCIDENT and SOLVING not in run.read:
-            incident_verdict.request(run)
-            return
         run.read = [*run.read, name]
         if name in (GOAL, END):
             finish_phase(run, lesson, step, came[name]["read"])

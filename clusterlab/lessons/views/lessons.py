@@ -27,8 +27,7 @@ from clusterlab.accounts.rate_limits import (
     try_consume,
     try_consume_as,
 )
-from clusterlab.content import incidents
-from clusterlab.content.lessons.loader import BASICS, INCIDENT
+from clusterlab.content.lessons.loader import BASICS
 from clusterlab.content.lessons.registry import Lesson
 from clusterlab.labs import limits
 from clusterlab.labs import views as labs
@@ -36,7 +35,6 @@ from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.lessons import limits as lesson_limits
-from clusterlab.lessons import on_call_hooks
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home, lesson_page, next_steps, review, shop_picture
 from clusterlab.lessons.runs import (
@@ -146,7 +144,7 @@ def lesson(request: HttpRequest, name: str) -> HttpResponse:
     """Show a lesson where the learner left off, or its cover page. With `?from=week`, it leads back to the week."""
     found = home.find_lesson(name)
     if found is None:
-        return preview.show_load_errors(request, name)
+        return _show_missing(request, name)
     language = get_language()
     run = _run_of(request, found)
     written = preview.preview_context(name)
@@ -166,11 +164,17 @@ def lesson(request: HttpRequest, name: str) -> HttpResponse:
         "lesson_data": json_script(content, "lesson", encoder=UnicodeJSONEncoder),
         "run_data": json_script(_run_state(run, found), "run", encoder=UnicodeJSONEncoder),
     }
-    template = "lesson.html"
-    if found.source == INCIDENT:
-        template = "incident/repair.html" if run.step else "incident/result.html"
-        context["cause"], *context["explanation"] = incidents.describe_result(found, language)
-    return disable_caching(render(request, template, context))
+    return disable_caching(render(request, "lesson.html", context))
+
+
+def _show_missing(request: HttpRequest, name: str) -> HttpResponse:
+    """Lead to what a learner did in an exercise that no longer exists."""
+    closed = Run.objects.filter(person=visitors.get_person(request), recap__isnull=False)
+    # The name is compared here, because Postgres refuses some characters that an address can hold.
+    run = next((each for each in closed if each.lesson == name), None)
+    if run is None:
+        return preview.show_load_errors(request, name)
+    return disable_caching(redirect("learned" if run.done_at else review.closed_run_url(run)))
 
 
 def _is_from_week(request: HttpRequest) -> bool:
@@ -180,14 +184,10 @@ def _is_from_week(request: HttpRequest) -> bool:
 def _show_cover(
     request: HttpRequest, lesson: Lesson, status: int = 200, **more: Any
 ) -> HttpResponse:
-    """Show the page that starts a lesson. An incident's page starts its alert in On call."""
-    if lesson.source == INCIDENT:
-        response = on_call_hooks.on_call.offer_incident(request, lesson.name, status, **more)
-    else:
-        context = {"lesson": home.lesson_card(lesson, None, get_language()), **more}
-        context["is_from_week"] = _is_from_week(request)
-        response = render(request, "cover.html", context, status=status)
-    return disable_caching(response)
+    """Show the page that starts a lesson."""
+    context = {"lesson": home.lesson_card(lesson, None, get_language()), **more}
+    context["is_from_week"] = _is_from_week(request)
+    return disable_caching(render(request, "cover.html", context, status=status))
 
 
 @restartable

@@ -134,22 +134,6 @@ def test_a_lesson_starts_with_missed_questions_in_order_of_confidence() -> None:
     assert Run.objects.get(lesson="nobody-left-to-decide").missed == {"wish": False}
 
 
-def test_an_incident_begins_with_what_was_missed_or_without_a_question() -> None:
-    learner = Learner("build-once-run-anywhere")
-    learner.begin()
-    step = "serve"
-    later = Learner("incident-5-1")
-    later.client = learner.client
-    later.start()
-    assert later.state["phase"] != "recall"
-
-    Run.objects.filter(lesson="build-once-run-anywhere").update(missed={step: True})
-    later.start()
-
-    assert later.state["phase"] == "recall"
-    assert later.state["recall"]["from"]["number"] == 2
-
-
 def test_a_flood_of_lessons_from_one_address_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(limits, "LESSON_LABS_PER_HOUR", 0)
 

@@ -13,7 +13,7 @@ from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import folders_of, prove
 from clusterlab.content.tasks.loader import read_definition
 from clusterlab.content.tasks.proof import seeds_for_cases
-from tests.support.server.lesson_copies import change, copied
+from tests.support.server.lesson_copies import change
 
 pytestmark = pytest.mark.slow
 
@@ -89,12 +89,3 @@ def test_a_late_control_and_a_repeated_command_are_reported(folder):
 
 def test_a_challenge_is_not_a_task_by_itself(folder):
     assert folders_of(folder) == [folder]
-
-
-def test_a_lesson_beside_an_incident_is_tested_too(tmp_path):
-    incident = shutil.copytree(
-        registry.COURSE_DIR.parent / "incidents" / "05-wrong-port", tmp_path / "05-port"
-    )
-    lesson = copied(tmp_path)
-
-    assert folders_of(tmp_path) == [incident, lesson]

@@ -1,4 +1,4 @@
-"""How lessons, incidents and cue sheets choose between the Nodes view and the Apps view."""
+"""How lessons and cue sheets choose between the Nodes view and the Apps view."""
 
 from pathlib import Path
 
@@ -6,7 +6,6 @@ import pytest
 
 from clusterlab.classroom.permissions import ROLES
 from clusterlab.classroom.screens.cue_views import describe_view
-from clusterlab.content import incidents
 from clusterlab.content.lessons import proof, registry
 from clusterlab.content.problems import InvalidContent
 from clusterlab.content.sheets import generator, loader
@@ -71,16 +70,6 @@ def test_a_row_that_names_no_workload_is_reported(tmp_path: Path) -> None:
 
     (problem,) = played.problems
     assert 'no workload named "crat". Did you mean "cart"?' in problem.text
-
-
-def test_an_incident_is_only_explained_once_it_is_fixed() -> None:
-    call, repair, learned = lesson_page.serialize_lesson(
-        incidents.find_incident("incident-1-7"), "en"
-    )["steps"]
-
-    assert call["explanations"] == "never"
-    assert (repair["explanations"], repair["settled"]) == ("auto", ["after"])
-    assert (learned["explanations"], learned["settled"]) == ("auto", ["say", "after", "rule"])
 
 
 def test_a_choice_lasts_until_a_later_cue_changes_it() -> None:

@@ -46,7 +46,7 @@ def test_every_korean_explanation_names_a_field_or_a_kind() -> None:
 
 def valid_manifests() -> Iterator[tuple[str, str]]:
     """Yield the bundled files that strict decoding accepts. Some lessons have mistakes on purpose."""
-    for folder in ("examples", "lessons", "incidents", "classes", "simulation"):
+    for folder in ("examples", "lessons", "classes", "simulation"):
         for path in (ROOT / folder).rglob("*.yaml"):
             text = path.read_text(encoding="utf-8")
             try:

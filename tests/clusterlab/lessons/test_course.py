@@ -6,7 +6,6 @@ from contextlib import ExitStack
 import pytest
 
 from clusterlab.content.challenges.loader import SAMPLE_SEED
-from clusterlab.content.incidents import find_incident
 from clusterlab.content.lessons import hands_on, lint
 from clusterlab.content.lessons.registry import Lesson, course_folders, course_lessons, load_folder
 from clusterlab.courses.models import LessonRecord
@@ -102,7 +101,7 @@ def take_reviews(student: ModelStudent) -> list[RecordingLearner]:
     assert missed.keys() == {step.id for step in lesson.structure.steps if step.predict}
     with_reviews = [
         (later, step)
-        for later in [*lessons[lessons.index(lesson) + 1 :], find_incident("incident-5-1")]
+        for later in lessons[lessons.index(lesson) + 1 :]
         for step in later.structure.steps
         if step.recall
     ]

@@ -1,48 +1,10 @@
 """The pages that lead to On call, and those that show what a learner did there."""
 
-import re
-
 import pytest
-from django.test import Client
 
-from clusterlab.content.alerts.registry import cause_for
-from clusterlab.lessons.models import Run
-from clusterlab.lessons.views import lessons
 from tests.support.server.on_call import Responder, link_to
 
 pytestmark = pytest.mark.django_db(transaction=True)
-
-
-def offered_link(response):
-    return re.search(r'<form method="post" action="(/on-call[^"]*)"', response.text)[1]
-
-
-@pytest.mark.parametrize("seed", [1, 7, 999_999_999])
-def test_an_incidents_address_offers_everyone_its_cause(seed):
-    first, second = (offered_link(Client().get(f"/lesson/incident-5-{seed}")) for _ in range(2))
-
-    _, _, alert, picked = first.split("/")
-    assert first == second and Client().get(first).status_code == 200
-    assert cause_for(alert, int(picked)) == "wrong-port"
-
-
-def test_a_refused_start_of_an_incident_keeps_its_status(client, monkeypatch):
-    monkeypatch.setattr(lessons.limits, "LESSON_LABS_PER_HOUR", 0)
-
-    refused = client.post("/lesson/incident-5-1/start")
-
-    assert refused.status_code == 429 and offered_link(refused) and "Too many" in refused.text
-
-
-def test_an_incidents_run_keeps_its_data_and_ends_with_its_result(client):
-    url = client.post("/lesson/incident-5-1/start").url
-    working = client.get(url).text
-    Run.objects.update(step="", phase="", link=None)
-    result = client.get(url).text
-
-    assert all(f'id="{name}"' in page for name in ("lesson", "run") for page in (working, result))
-    assert "<h1>A Service with the wrong target port</h1>" in result
-    assert "<h1>A Service" not in working
 
 
 @pytest.mark.slow

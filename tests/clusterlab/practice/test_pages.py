@@ -8,10 +8,12 @@ import threading
 import msgspec
 import pytest
 from django.test import Client
+from msgspec.structs import replace
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.registry import TASKS_DIR, find_task
+from clusterlab.content.tasks.schema import INCIDENT
 from clusterlab.jobs import worker
 from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.labs import threads
@@ -174,6 +176,16 @@ def test_the_catalog_shows_history_and_a_drill_until_its_time_runs_out(client, a
     page = text(client.get("/tasks"))
     assert "In progress" not in page
     assert "Best: 4 / 4" in page
+
+
+def test_a_stored_attempt_at_an_incident_can_be_resumed_and_has_results(client, attempt):
+    task = find_task(NAME, 1)
+    stored = replace(task, name="incident-1", definition=replace(task.definition, kind=INCIDENT))
+    running = attempt(PRACTICE, {}, finish=False, task=stored)
+    assert "In progress: Fix a Service" in text(client.get("/tasks"))
+    attempts.finish(running)
+    page = results(client, running).text
+    assert "Fix a Service" in page and 'value="incident-1"' not in page
 
 
 def test_a_running_exam_closes_the_catalog_and_all_results(client, attempt):

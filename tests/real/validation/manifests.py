@@ -16,7 +16,7 @@ from simulation.kube.objects.kinds import KINDS
 
 ROOT = Path(__file__).parents[3]
 EXAMPLES = Path(__file__).with_name("examples.yaml")
-FOLDERS = ("examples", "incidents", "lessons", "simulation/scenarios", "tasks")
+FOLDERS = ("examples", "lessons", "simulation/scenarios", "tasks")
 PLACEHOLDER = re.compile(r'\{[a-z_]+\}|___|"NAME"')
 CLUSTER_REFERENCES = ("priority", "priorityClassName", "serviceAccount", "serviceAccountName")
 """A Pod's fields that admission checks against other objects."""

@@ -7,7 +7,6 @@ from unittest.mock import patch
 
 from msgspec.structs import replace
 
-from clusterlab.content.incidents import build_incident
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.proof import SEEDS, Playthrough
 from clusterlab.content.lessons.registry import load_folder
@@ -29,7 +28,6 @@ def solution_manifests() -> Named:
         "tasks/*/task.yaml": _play_task,
         "lessons/*/challenge/task.yaml": _play_task,
         "lessons/*/lesson.yaml": lambda folder: _play_lesson(load_folder(folder, try_labs=False)),
-        "incidents/*/incident.yaml": lambda folder: _play_lesson(build_incident(folder, 1)),
     }
     for pattern, play in players.items():
         for path in sorted(ROOT.glob(pattern)):

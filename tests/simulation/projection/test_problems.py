@@ -190,50 +190,29 @@ def test_a_raised_quota_says_when_the_controller_tries_again():
     assert viewer.sentences() == []
 
 
-INCIDENTS = {
-    "01-selector-typo": "selector",
-    "02-missing-image": "image-registry",
-    "04-killing-probe": "kill-port",
-    "05-wrong-port": "port",
-    "06-too-large": "schedule-cpu",
-    "07-silent-node": "node-silent",
-    "08-crashing-version": "exit-command-log",
-    "09-dead-name-server": "dns-scaled-down",
-    "10-full-disk": "node-disk",
-    "11-missing-settings": "missing",
-    "12-dead-end": "backend-missing",
-    "13-nobody-decides": "schedule-no-scheduler",
-}
-"""Lost quorum is left out, because the API can't report it."""
+FAULTS = yaml.safe_load(Path(__file__).with_name("faults.yaml").read_text())
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", INCIDENTS)
-def test_an_incident_yields_its_cause_first_and_its_solution_clears_it(name):
-    incident = yaml.safe_load(
-        (Path(__file__).parents[3] / "incidents" / name / "incident.yaml").read_text()
-    )
-    values = incident["cases"][0] | {
-        key: each[0] for key, each in incident.get("choices", {}).items()
-    }
+@pytest.mark.parametrize("name", FAULTS)
+def test_a_fault_yields_its_cause_first_and_its_repair_clears_it(name):
     viewer = Viewer()
 
     def run(lines, wait):
         text = "".join(f"$ {line}\n" for line in [*lines, f"wait {wait}"])
-        text = re.sub(r"\{([a-z]+)\}", lambda found: values[found[1]], text)
         Player(parse_script(text), lambda _: None, lambda _: None, lab=viewer.lab).play()
         viewer.play(1)
 
-    run(incident["breaks"], "2m")
+    run(FAULTS[name]["breaks"], "2m")
     keys = [
         row["reason"]["key"]
         for row in Viewer(viewer.lab).problems.values()
         if row["level"] == "bad"
     ]
-    assert keys[:1] == [f"problem-{INCIDENTS[name]}"], viewer.sentences()
-    assert len(keys) == 1 or name == "10-full-disk", viewer.sentences()
+    assert keys[:1] == [f"problem-{name}"], viewer.sentences()
+    assert len(keys) == 1 or name == "node-disk", viewer.sentences()
 
-    run(incident["solution"], "7m")
+    run(FAULTS[name]["repair"], "7m")
     assert [row for row in viewer.problems.values() if row["app"] != "default/Pod/report"] == []
 
 

@@ -291,8 +291,6 @@ export interface RunState {
   /** Whether a challenge's lab has changed since its latest test. */
   is_test_outdated: boolean;
   dead_end: boolean;
-  /** Why an incident's fix didn't hold on a copy of the lab. */
-  setback?: Text | null;
   /** Whether the step ended in another way than its explanation describes. */
   differed: boolean;
   /** Whether the learner has caught up with their class. */

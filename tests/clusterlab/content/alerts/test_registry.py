@@ -9,7 +9,6 @@ from clusterlab.content.alerts import registry
 from clusterlab.content.alerts.loader import build_case, expand_command
 from clusterlab.content.alerts.proof import find_causes
 from clusterlab.content.alerts.validation import find_mistakes
-from clusterlab.content.incidents import folders_by_kind
 from clusterlab.content.problems import InvalidContent
 
 
@@ -26,10 +25,9 @@ def test_seeds_pick_each_of_an_alerts_four_or_more_causes() -> None:
         assert min(picked.values()) > 10
 
 
-def test_every_incident_is_a_cause_and_four_causes_are_easy() -> None:
+def test_four_causes_are_easy() -> None:
     causes = [cause for alert in registry.list_alerts() for cause in alert.causes]
 
-    assert sorted(each.incident for each in causes if each.incident) == sorted(folders_by_kind())
     assert sum(each.is_easy for each in causes) == 4
 
 

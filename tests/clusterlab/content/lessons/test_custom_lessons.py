@@ -116,7 +116,6 @@ def test_a_learner_can_continue_a_lesson_while_it_is_being_edited(school: Write)
         ("a-node-dies", "The course already uses the lesson name"),
         ("Our shop", "only lowercase letters"),
         ("우리-가게", "only lowercase letters"),
-        ("incident-5-1", '"incident-" are reserved'),
         ("a" * 90, f"at most {limits.NAME_LETTERS_MAX} characters"),
     ],
 )

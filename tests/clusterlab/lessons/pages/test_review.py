@@ -60,21 +60,6 @@ def test_restarting_a_lesson_keeps_its_rule() -> None:
     assert "Pods are replaced, never moved." in page_of(learner)
 
 
-def test_incidents_of_one_kind_share_a_rule_named_after_their_cause() -> None:
-    learner = Learner("incident-5-1")
-    learner.begin()
-    person = Run.objects.get().person
-    Run.objects.create(person=person, lesson="incident-5-2", step="repair", phase="do")
-    Run.objects.create(person=person, lesson="incident-10-1", step="repair", phase="do")
-
-    assert "A node can be Ready and still refuse new pods." not in page_of(learner)
-
-    Run.objects.update(**DONE)
-    page = page_of(learner)
-    assert len(recaps_of(learner)) == 2
-    assert "A node ran out of disk space" in page
-
-
 def test_the_page_says_that_missed_questions_will_return() -> None:
     learner = Learner(language="ko")
     learner.begin()

@@ -72,7 +72,6 @@ def test_a_lesson_that_fails_to_render_keeps_its_drawing(monkeypatch: pytest.Mon
         ("ours", "told/say"),
         ("ours", "../say"),
         ("missing", "open/say"),
-        ("incident-1-7", "call/run"),
     ],
 )
 def test_an_unknown_still_is_not_found(lesson: str, position: str) -> None:
