@@ -11,7 +11,7 @@ from simulation.kernel.meter import Meter, TooMuchWork
 from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
 from simulation.kubectl.session import DONE
 from simulation.lab.commands.base import CommandRecord
-from simulation.lab.conditions.expressions import ExpressionError
+from simulation.lab.conditions.expressions import TOO_COSTLY, ExpressionError, ExpressionTooCostly
 from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab, Progress, RefusedCommand
@@ -168,7 +168,7 @@ class Runner:
         observer = self._observe_from_start({GOAL: Stop(when=condition, holds=holds)})
         self.run_until(observer, {GOAL}, within + holds)
         if problem := observer.watch.errors.get(condition):
-            raise ExpressionError(problem)
+            raise ExpressionTooCostly() if problem == TOO_COSTLY else ExpressionError(problem)
         return GOAL in observer.watch.triggered
 
     def value(self, expression: str) -> Any:

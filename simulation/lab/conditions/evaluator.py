@@ -16,9 +16,9 @@ from simulation.kube.limits import RULE_WORK_MAX
 from simulation.lab.conditions import container_facts, object_facts
 from simulation.lab.conditions.expressions import (
     FUNCTIONS,
-    TOO_COSTLY,
     Expression,
     ExpressionError,
+    ExpressionTooCostly,
     compile_expression,
 )
 from simulation.lab.conditions.fields import Facts
@@ -165,7 +165,7 @@ class Evaluator:
                 return latest.value
             value = _to_json(self._runner.run(expression.program, expression.work))
         except TooCostly:
-            raise ExpressionError(TOO_COSTLY) from None
+            raise ExpressionTooCostly from None
         except (LookupError, ArithmeticError):
             # For example, the condition indexed an empty list of pods or divided by zero requests. It may have
             # a value later.

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import Any
 
+from simulation.kernel.meter import TooMuchWork
 from simulation.kernel.records import Record
 from simulation.kube.api.cel.cost import SCALAR, Estimator, Size, TooCostly
 from simulation.kube.api.cel.parser import MACRO_NAMES, tokenize
@@ -77,6 +78,13 @@ class ExpressionProblem(Record):
 
 class ExpressionError(Exception):
     """An expression can't be evaluated on a lab."""
+
+
+class ExpressionTooCostly(ExpressionError, TooMuchWork):
+    """A lab has too many objects for an expression. Like any other limit on work, another try ends the same way."""
+
+    def __init__(self) -> None:
+        super().__init__(TOO_COSTLY)
 
 
 class Expression:
