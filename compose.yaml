@@ -83,6 +83,11 @@ services:
   interactive:
     <<: *app
     command: celery -A clusterlab worker -P threads -c 2 --without-gossip --without-mingle -Q interactive -n interactive@%h -l WARNING
+  tries:
+    <<: *app
+    # Each one can use one core.
+    scale: ${HEAVY_WORKERS:-2}
+    command: nice -n 15 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q tries -n tries@%h -l WARNING
   heavy:
     <<: *app
     # Each one can use one core.

@@ -42,6 +42,7 @@ from tools import (
     bench_pages,
     bench_scale,
     bench_server,
+    bench_tries,
     bench_visits,
 )
 from tools.bench_comparison import compare_benchmarks
@@ -318,6 +319,12 @@ def class_back() -> Iterable[Row]:
 def exams() -> list[Row]:
     """Measure twenty exams that are submitted together, and the clicks in other labs during grading."""
     return bench_exams.measure_exams(make_row)
+
+
+@bench
+def exam_behind_tries() -> list[Row]:
+    """Measure an exam's grading alone, and behind thirty tries at the week."""
+    return bench_tries.measure_exam_behind_tries(make_row)
 
 
 @bench

@@ -24,7 +24,7 @@ LINE_S = 3
 READ_SOLUTIONS = """
 import json
 from clusterlab.practice.models import AttemptTask
-rows = AttemptTask.objects.filter(number=1)
+rows = AttemptTask.objects.filter(number=1, attempt__mode="exam")
 print(json.dumps({row.attempt_id: row.task.definition.solution for row in rows}))
 """
 
@@ -52,7 +52,7 @@ class Learner:
         for line in lines:
             type_line(viewer, line, LINE_S)
 
-    def submit(self) -> float:
+    def submit(self, poll_s: float = POLL_S) -> float:
         """Submit the exam, and return the time at which the results were complete."""
         headers = {"X-CSRFToken": self.visitor.token, "Content-Type": "application/json"}
         request = urllib.request.Request(f"{self.task_url}/act", b'{"do": "submit"}', headers)
@@ -60,7 +60,7 @@ class Learner:
         deadline, page = time.monotonic() + PATIENCE_S, self._get(url)
         while seen := re.search(r'data-seen="([^"]+)"', page):
             assert time.monotonic() < deadline, f"an exam wasn't graded: {seen[1]}"
-            time.sleep(POLL_S)
+            time.sleep(poll_s)
             page = self._get(f"{url}?seen={seen[1]}") or page
         return time.monotonic()
 

@@ -12,7 +12,8 @@ from django.db.models import QuerySet
 from clusterlab import clock
 from clusterlab.jobs import limits, queues
 from clusterlab.jobs.kinds import KINDS
-from clusterlab.jobs.models import HEAVY, Job
+from clusterlab.jobs.models import PER_CORE, Job
+from clusterlab.runtime import keys
 from simulation.kernel.budget import time_slices
 
 
@@ -86,13 +87,14 @@ def _expiry(tries: int) -> float:
 
 def claim(queue: str) -> Lease | None:
     """Lease a queue's next job."""
-    busy = list(queues.running().filter(queue=queue).values_list("owner", flat=True))
-    # Heavy jobs that borrow the grading workers must leave them a thread.
-    if queue == HEAVY and busy and not queues.has_worker(HEAVY):
+    running = list(queues.running().values_list("queue", "owner", "task"))
+    # The jobs that borrow the grading workers must leave them a thread.
+    if _borrows(queue) and any(map(_borrows, {each for each, _, _ in running})):
         return None
     serial = [name for name, kind in KINDS.items() if kind.is_serial]
+    busy = [owner for each, owner, task in running if each == queue or task in serial]
     waiting = queues.due().filter(queue=queue).exclude(task__in=serial, owner__in=busy)
-    while job := waiting.first():
+    while job := _find_overdue(queue, waiting) or waiting.first():
         unchanged = waiting.filter(id=job.id, tries=job.tries)
         job.lease, job.tries = secrets.token_hex(8), job.tries + 1
         if unchanged.update(lease=job.lease, tries=job.tries, due_at=_expiry(job.tries)):
@@ -100,3 +102,16 @@ def claim(queue: str) -> Lease | None:
                 waiting.filter(owner=job.owner).update(turn=clock.time())
             return Lease(job)
     return None
+
+
+def _borrows(queue: str) -> bool:
+    return queue in PER_CORE and not queues.has_worker(queue)
+
+
+def _find_overdue(queue: str, waiting: QuerySet[Job]) -> Job | None:
+    """Return the job that has waited longest, if it's overdue and no other has just gone first."""
+    job = waiting.filter(turn__lte=clock.time() - limits.OVERDUE_S).order_by("turn").first()
+    key = keys.queue_overdue(queue)
+    return (
+        job if job and keys.connection().set(key, 1, nx=True, ex=limits.OVERDUE_EVERY_S) else None
+    )

@@ -16,6 +16,14 @@ RETRY_S_MAX = 3_600
 TRIES_MAX = 5
 """Tries of a job that keeps losing its worker, its database or Redis."""
 
+TRIES_IN_QUEUE_MAX = 3
+"""Tries of a persistent job before it moves to the heavy queue, where nobody's grade or lab waits behind it."""
+
+OVERDUE_S = 60
+OVERDUE_EVERY_S = 10
+"""A job that has waited for a minute goes first, whatever its priority. Each queue lets only one such job through in
+ten seconds, so that a backlog of them never holds up the urgent ones."""
+
 KEPT_S = 300
 """How long a job's result or error is kept."""
 

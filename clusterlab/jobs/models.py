@@ -2,9 +2,11 @@
 
 from django.db import models
 
-INTERACTIVE, GRADING, HEAVY = "interactive", "tasks", "heavy"
-"""The queues: someone is waiting, grading and periodic work, and work that may take minutes."""
-QUEUES = (INTERACTIVE, GRADING, HEAVY)
+INTERACTIVE, GRADING, TRIES, HEAVY = "interactive", "tasks", "tries", "heavy"
+"""The queues: someone is waiting, grading and periodic work, tries that take seconds, and work that may take minutes."""
+QUEUES = (INTERACTIVE, GRADING, TRIES, HEAVY)
+PER_CORE = (TRIES, HEAVY)
+"""The queues that have a worker for each core, and give way to grading."""
 
 CANCELED, WORKER_LOST, FAILED = "canceled", "worker-lost", "failed"
 
@@ -20,7 +22,7 @@ class Job(models.Model):
     owner = models.CharField(max_length=100, default="")
     """Whose job it is. Owners take turns."""
     priority = models.IntegerField(default=0)
-    """Lower numbers go first."""
+    """Lower numbers go first, apart from an occasional job that is overdue."""
     queued_at = models.FloatField()
     turn = models.FloatField()
     """The order within a priority. It starts as `queued_at`, and moves back when the owner has had a turn."""

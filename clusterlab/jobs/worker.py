@@ -14,7 +14,7 @@ from clusterlab import clock
 from clusterlab.jobs import limits, queues
 from clusterlab.jobs.kinds import AGAIN, KINDS
 from clusterlab.jobs.lease import Lease, LeaseLost, backoff_s, claim
-from clusterlab.jobs.models import FAILED, GRADING, QUEUES, WORKER_LOST
+from clusterlab.jobs.models import FAILED, GRADING, HEAVY, PER_CORE, QUEUES, WORKER_LOST
 from clusterlab.runtime import keys
 
 log = logging.getLogger(__name__)
@@ -30,6 +30,10 @@ def run_next(queue: str) -> None:
         # Other workers share a backlog, and some jobs could only start after this one.
         _wake_if_due(queue)
         run(lease)
+        # Queues that borrow the same thread take turns.
+        for other in PER_CORE if queue in PER_CORE else ():
+            if other != queue:
+                _wake_if_due(other)
         _wake_if_due(queue)
 
 
@@ -46,6 +50,10 @@ def run(lease: Lease) -> None:
     if kind is None or (job.tries > limits.TRIES_MAX and not kind.is_persistent):
         log.error("Gave up on job %s after %s tries", job, job.tries - 1)
         queues.end(lease.row, error=WORKER_LOST if kind else FAILED)
+        return
+    if kind.is_persistent and job.tries > limits.TRIES_IN_QUEUE_MAX and job.queue != HEAVY:
+        lease.row.update(queue=HEAVY, lease="", tries=job.tries - 1, due_at=clock.time())
+        queues.wake(HEAVY)
         return
     try:
         with lease.held():

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_POST
 
 from clusterlab.content.tasks.level import Disaster, LevelTry
 from clusterlab.jobs.kinds import job
-from clusterlab.jobs.models import GRADING, Job
+from clusterlab.jobs.models import TRIES, Job
 from clusterlab.labs.client_json import decode_json
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.loop import limits, results
@@ -65,7 +65,7 @@ def play(request: HttpRequest, id: str, number: int) -> HttpResponse:
     def enqueue(name: str) -> Job:
         cutoff = msgspec.msgpack.encode(_find_cutoff(lab, move)).hex()
         arguments = name, row.pk, text, cutoff, is_protected, get_language()
-        return work.enqueue(*arguments, id=name, owner=owner, priority=-1)
+        return work.enqueue(*arguments, id=name, owner=owner)
 
     if move.do == "opening":
         return results.respond(owner, _identify_opening(row, is_protected, move.failure), enqueue)
@@ -117,8 +117,7 @@ def _find_cutoff(lab: str, move: Move) -> Cutoff | None:
     return Cutoff(lab, min(seq, now.seq), min(at, now.at), [])
 
 
-# A move takes seconds, which would hold up lessons on the interactive queue. Heavy jobs can take minutes.
-@job("loop.survival", GRADING)
+@job("loop.survival", TRIES)
 def work(name: str, pk: int, move: str, cutoff: str, is_protected: bool, language: str) -> None:
     """Play a move, and save a win."""
     parsed = msgspec.json.decode(move, type=Move)

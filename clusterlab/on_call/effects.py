@@ -15,7 +15,7 @@ from django.db import transaction
 from clusterlab.content.alerts.judge import EARLIER_RULES, RECOVERS_WITHIN, Outcome, judge
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.jobs.kinds import AGAIN, job
-from clusterlab.jobs.models import INTERACTIVE, Job
+from clusterlab.jobs.models import INTERACTIVE, TRIES, Job
 from clusterlab.jobs.worker import OUTAGES
 from clusterlab.on_call import limits
 from clusterlab.on_call.journal import list_entries, position_of
@@ -78,8 +78,11 @@ def resume_check(investigation: Investigation) -> None:
 
 
 def _enqueue(investigation: Investigation) -> None:
+    # An assigned alert only shows these results in its review, so they mustn't keep an exam's labs from opening.
+    queue = TRIES if investigation.task_id else INTERACTIVE
     # A job that's about to end would swallow another one with its ID.
-    check.enqueue(investigation.pk, id=secrets.token_hex(16), owner=_owner(investigation))
+    id = secrets.token_hex(16)
+    check.enqueue(investigation.pk, id=id, owner=_owner(investigation), queue=queue)
 
 
 def _owner(investigation: Investigation) -> str:

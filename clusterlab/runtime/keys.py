@@ -101,6 +101,11 @@ def queue_woken(queue: str) -> str:
     return f"{_OURS}woken:{queue}"
 
 
+def queue_overdue(queue: str) -> str:
+    """Set for a while after an overdue job went first in a queue."""
+    return f"{_OURS}overdue:{queue}"
+
+
 def open_sockets(slot: int) -> str:
     """How many sockets each web process had open during a few seconds."""
     return f"{_OURS}sockets:{slot}"

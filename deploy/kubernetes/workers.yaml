@@ -87,6 +87,21 @@ spec:
 ---
 apiVersion: apps/v1
 kind: Deployment
+metadata: {name: tries, labels: {tier: worker}}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: tries}}
+  template:
+    metadata: {labels: {app: tries}}
+    spec:
+      containers:
+        - name: tries
+          image: clusterlab
+          command: [sh, -c, "exec nice -n 15 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q tries -n tries@%h -l WARNING"]
+          resources: {requests: {cpu: 50m, memory: 256Mi}}
+---
+apiVersion: apps/v1
+kind: Deployment
 metadata: {name: beat, labels: {tier: scheduler}, annotations: {clusterlab/accept-outage: all}}
 spec:
   replicas: 1

@@ -11,10 +11,10 @@ from clusterlab.content.tasks.registry import listed_tasks
 from clusterlab.courses import dates
 from clusterlab.courses.models import FOR_GRADE
 from clusterlab.jobs import worker
-from clusterlab.jobs.models import GRADING, HEAVY, INTERACTIVE, Job
+from clusterlab.jobs.models import GRADING, HEAVY, INTERACTIVE, TRIES, Job
 from clusterlab.loop import limits, survival
 from clusterlab.practice import selection
-from clusterlab.practice.models import AttemptTask
+from clusterlab.practice.models import GRADED, AttemptTask
 from clusterlab.runtime.models import JournalEntry
 from simulation.projection.frame import CAUSE_TABLES
 from tests.support.server.assignments import Learner
@@ -143,6 +143,23 @@ def test_a_try_needs_neither_the_lessons_workers_nor_the_chaos_tests():
     run_jobs(GRADING)
 
     assert post(learner, do="try").status_code == 200
+
+
+def test_an_exam_is_graded_before_the_tries_that_came_first():
+    learner, exam = Candidate(task=FIRST).open(), Candidate("exam").open()
+    run_jobs(GRADING)
+    worker.pulse({TRIES})
+    for number in range(3):
+        post(learner, do="try", id=str(number))
+    exam.send("get pods")
+
+    exam.act("submit")
+    run_jobs(GRADING)
+
+    assert exam.row.status == GRADED
+    assert list(Job.objects.values_list("queue", "tries")) == [(TRIES, 0)] * 3
+    run_jobs(TRIES, until=lambda: Job.objects.count() < 3)
+    assert post(learner, do="try", id="0").status_code == 200
 
 
 def test_a_verdict_is_about_the_pods_that_the_trial_moved():

@@ -9,7 +9,7 @@ from tests.real.plane import control_plane
 from tests.real.shell import Shell
 
 FOLDER = Path(__file__).resolve().parents[2] / "deploy" / "kubernetes"
-PODS = {"web": 2, "host": 2, "heavy": 2} | dict.fromkeys(
+PODS = {"web": 2, "host": 2, "tries": 2, "heavy": 2} | dict.fromkeys(
     ("replay", "tasks", "interactive", "beat", "migrate", "postgres", "valkey"), 1
 )
 

@@ -19,7 +19,7 @@ WORKER = [
 LOW_PRIORITY = 10
 """Grading a class's exams must not slow down the labs that are running."""
 LOWEST_PRIORITY = 15
-"""Heavy jobs only get the time that nothing else wants."""
+"""Tries and heavy jobs only get the time that nothing else wants."""
 
 
 def count_cores() -> int:
@@ -30,14 +30,18 @@ def count_cores() -> int:
 
 def background_workers(heavy_count: int, site: str) -> dict[str, tuple[list[str], int]]:
     """Return each worker's command and niceness. Separate queues mean that nobody waits behind a long job."""
-    # Each heavy worker can use one core.
-    heavy = [(f"heavy-{n}", "heavy", "1", LOWEST_PRIORITY) for n in range(heavy_count)]
+    # Each of these workers can use one core.
+    per_core = [
+        (f"{queue}-{n}", queue, "1", LOWEST_PRIORITY)
+        for queue in ("tries", "heavy")
+        for n in range(heavy_count)
+    ]
     return {
         name: ([*WORKER, "-c", threads, "-Q", queue, "-n", f"{name}{site}@%h"], niceness)
         for name, queue, threads, niceness in (
             ("interactive", "interactive", "2", 0),
             ("replay", "replay", "1", 0),
             ("tasks", "tasks", "2", LOW_PRIORITY),
-            *heavy,
+            *per_core,
         )
     }

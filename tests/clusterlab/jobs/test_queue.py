@@ -10,7 +10,16 @@ from clusterlab.chaos import storage
 from clusterlab.chaos.jobs import start_test
 from clusterlab.jobs import lease, limits, queues, worker
 from clusterlab.jobs.kinds import AGAIN, KINDS, Kind
-from clusterlab.jobs.models import CANCELED, FAILED, HEAVY, INTERACTIVE, WORKER_LOST, Job
+from clusterlab.jobs.models import (
+    CANCELED,
+    FAILED,
+    GRADING,
+    HEAVY,
+    INTERACTIVE,
+    TRIES,
+    WORKER_LOST,
+    Job,
+)
 from clusterlab.practice.models import Attempt
 from clusterlab.runtime import keys
 from clusterlab.runtime.labs import lifecycle
@@ -103,6 +112,52 @@ def test_heavy_jobs_leave_the_grading_workers_a_thread(define):
     assert [bool(lease.claim(HEAVY)) for _ in range(2)] == [True, False]
     worker.pulse({HEAVY})
     assert lease.claim(HEAVY)
+
+
+def test_queues_without_workers_take_turns_on_one_grading_thread(define):
+    calls = []
+    for queue in (HEAVY, TRIES):
+        kind = define(calls.append, queue)
+        for number in range(2):
+            kind.enqueue(queue, id=f"{queue}-{number}")
+
+    held = lease.claim(TRIES)
+    assert lease.claim(HEAVY) is None
+    worker.run(held)
+    run_jobs(GRADING)
+
+    assert calls == [TRIES, HEAVY, TRIES, HEAVY]
+
+
+def test_an_overdue_job_goes_first_now_and_then(define, clock):
+    calls = []
+    kind = define(calls.append, GRADING)
+    for name in ("regrade-1", "regrade-2"):
+        kind.enqueue(name, priority=2)
+        clock.advance(limits.OVERDUE_S)
+    for name in ("exam-1", "exam-2"):
+        kind.enqueue(name)
+        clock.advance(1)
+
+    run_jobs(GRADING)
+
+    assert calls == ["regrade-1", "exam-1", "exam-2", "regrade-2"]
+
+
+def test_a_persistent_job_that_keeps_failing_leaves_the_worker_that_people_wait_for(define, clock):
+    tried_in = []
+
+    def fail():
+        tried_in.append(queues.running().get().queue)
+        raise ValueError
+
+    define(fail, INTERACTIVE, is_persistent=True).enqueue()
+    for _ in range(limits.TRIES_IN_QUEUE_MAX + 2):
+        worker.run_next(INTERACTIVE)
+        worker.run_next(HEAVY)
+        clock.advance(limits.RETRY_S_MAX)
+
+    assert tried_in == [INTERACTIVE] * limits.TRIES_IN_QUEUE_MAX + [HEAVY] * 2
 
 
 def test_periodic_work_runs_during_a_flood_of_chaos_tests(clock):

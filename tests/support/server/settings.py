@@ -19,7 +19,7 @@ EXAMPLES_URL = ""
 # `prepare` builds the large clusters in the background, which takes ten seconds of CPU.
 _skipped = {"prepare"}
 if os.environ.get("TEST_NO_BACKGROUND_WORKERS"):
-    _skipped |= {"beat", "replay", "tasks", "interactive", "heavy"}
+    _skipped |= {"beat", "replay", "tasks", "interactive", "tries", "heavy"}
 # A test only runs one heavy job at a time, and other tests keep every core busy.
 os.environ.setdefault("HEAVY_WORKERS", "1")
 os.environ.setdefault("WEB_WORKERS", "1")
@@ -27,7 +27,7 @@ _add = Supervisor.add
 
 
 def _add_unless_skipped(self: Supervisor, name: str, *args: Any, **options: Any) -> Any:
-    if name.startswith("heavy"):
+    if name.startswith(("tries", "heavy")):
         options["niceness"] = 0
     return None if name.partition("-")[0] in _skipped else _add(self, name, *args, **options)
 

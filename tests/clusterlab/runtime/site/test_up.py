@@ -134,7 +134,7 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     assert f"already using this state folder: http://127.0.0.1:{port}/" in other
     assert len(children) >= 4
     if sys.platform == "linux":
-        forked = {"daphne", "replay", "tasks", "interactive", "heavy-0", "beat"}
+        forked = {"daphne", "replay", "tasks", "interactive", "tries-0", "heavy-0", "beat"}
         assert forked <= names
     assert process.returncode == 0
     wait_until(lambda: not any(map(is_alive, children)))

@@ -1,0 +1,101 @@
+"""Tries benchmark: an exam is graded alone, and then behind a class's tries at the week.
+
+The time runs from the submission to the grade. Every exam has the same task.
+"""
+
+import json
+import statistics
+import time
+import urllib.request
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+from tools.bench_exams import PATIENCE_S, READ_SOLUTIONS, Learner, start_background_workers
+from tools.bench_server import Row, run_server
+
+TRIES, EXAMS = 30, 3
+DAYS = ("saturday", "sunday", "monday", "tuesday", "wednesday", "thursday", "friday")
+TRY_POLL_S, GRADE_POLL_S = 1.0, 0.05
+TASK = "fix-a-service"
+DEAL_SAME_TASK = f"""
+from clusterlab.practice import task_labs
+from clusterlab.practice.models import AttemptTask
+[source] = AttemptTask.objects.filter(attempt__mode="practice", name={TASK!r}).values("name", "variant", "max_points")
+rows = AttemptTask.objects.filter(attempt__mode="exam", number=1)
+rows.update(**source, link=None)
+for row in rows:
+    task_labs.request_lab(row)
+"""
+"""An exam draws its tasks at random, and some take much longer to grade than others."""
+
+
+class Player:
+    """A learner who plays a day of the week, with the same requests as the page."""
+
+    def __init__(self, house: Any, day: str) -> None:
+        from tests.support.server.running import Visitor
+
+        self.visitor = Visitor(house.url(""))
+        self.url: str = self.visitor.post("/week/start", day=day, shop="known").geturl()
+        deadline = time.monotonic() + PATIENCE_S
+        while not json.load(self.visitor.opener.open(f"{self.url}/state"))["lab"]:
+            assert time.monotonic() < deadline, "a day's lab didn't open"
+            time.sleep(GRADE_POLL_S)
+
+    def request_try(self) -> bool:
+        """Ask for a try, and return whether its verdict is ready."""
+        headers = {"X-CSRFToken": self.visitor.token, "Content-Type": "application/json"}
+        request = urllib.request.Request(f"{self.url}/play", b'{"id": "1", "do": "try"}', headers)
+        with self.visitor.opener.open(request) as response:
+            return bool(response.status == 200)
+
+    def wait_for_verdict(self) -> float:
+        """Return the time at which the try had its verdict."""
+        deadline = time.monotonic() + 5 * PATIENCE_S
+        while not self.request_try():
+            assert time.monotonic() < deadline, "a try got no verdict"
+            time.sleep(TRY_POLL_S)
+        return time.monotonic()
+
+
+def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
+    """Measure how much a backlog of tries delays a grade, and how long the tries take."""
+    with run_server(workers=2) as house, ThreadPoolExecutor(TRIES) as threads:
+        house.max_queue = None
+        start_background_workers(house)
+        players = [Player(house, DAYS[number % len(DAYS)]) for number in range(TRIES)]
+        warm_up, *exams = _solve_exams(house, 1 + 2 * EXAMS)
+        _time_grade(warm_up)
+        alone = statistics.median(map(_time_grade, exams[:EXAMS]))
+        began = time.monotonic()
+        for each in players:
+            each.request_try()
+        verdicts = [threads.submit(each.wait_for_verdict) for each in players]
+        behind = statistics.median(map(_time_grade, exams[EXAMS:]))
+        assert not all(each.done() for each in verdicts), "the exams waited for every try"
+        took = max(each.result() for each in verdicts) - began
+    return [
+        row("An exam graded alone", alone, "s", None),
+        row(f"An exam graded behind {TRIES} tries", behind / alone, "times as long", 2),
+        row(f"{TRIES} tries at the week: the last verdict", took, "s", None),
+    ]
+
+
+def _solve_exams(house: Any, count: int) -> list[Learner]:
+    from tests.support.server.running import Visitor
+
+    learners = [Learner(house) for _ in range(count)]
+    for each in learners:
+        each.solve([])
+    Visitor(house.url("")).post("/tasks/start", mode="practice", task=TASK)
+    house.run(DEAL_SAME_TASK)
+    solutions = json.loads(house.run(READ_SOLUTIONS))
+    for each in learners:
+        each.solve(solutions[each.attempt])
+    return learners
+
+
+def _time_grade(learner: Learner) -> float:
+    began = time.monotonic()
+    return learner.submit(GRADE_POLL_S) - began
