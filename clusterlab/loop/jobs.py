@@ -58,7 +58,7 @@ def respond(
     )
 
 
-@job("outages.work", INTERACTIVE)
+@job("why.replay", INTERACTIVE)
 def work(name: str, task: str, lab: str, at: Instant, argument: str, language: str) -> None:
     """Do a task for a lab as it was at an instant."""
     results.publish(name, language, lambda: TASKS[task](Lab.objects.get(id=lab), at, argument))

@@ -128,8 +128,8 @@ def queue_missing_grades() -> None:
             Job.objects.filter(id=id).update(priority=0)
 
 
-@job("practice.grade_next", GRADING, is_persistent=True)
-def grade_task(pk: int = 0, revision: int = 0) -> None:
+@job("practice.grade", GRADING, is_persistent=True)
+def grade_task(pk: int, revision: int) -> None:
     """Grade one revision of a task, and save the result unless there's a newer revision."""
     unfinished = AttemptTask.objects.filter(pk=pk, revision=revision).exclude(grade_at=None)
     if (row := unfinished.first()) is None:

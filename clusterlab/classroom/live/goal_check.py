@@ -70,8 +70,7 @@ def _as_task(goal: Goal) -> Task:
 
 
 def _task_text(goal: Goal, language: str) -> TaskText:
-    # A goal that an earlier release stored has no text for what the check found.
-    found = Section(0, [goal.get("found", {}).get(language, [])])
+    found = Section(0, [goal["found"][language]])
     check, empty = Section(0, goal["text"][language], parts={FOUND: found}), Section(0)
     return TaskText(
         title="", summary="", task=check, hints=empty, checks={NAME: check}, solution=empty

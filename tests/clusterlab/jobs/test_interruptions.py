@@ -249,12 +249,12 @@ STARTS = {
     "on_call.graph": alert_graph,
     "on_call.prepare": alert_lab,
     "on_call.replay": alert_rematch,
-    "outages.work": story,
-    "practice.grade_next": grade,
+    "practice.grade": grade,
     "practice.prepare": task_lab,
     "replays.record": replay,
     "replays.record_ready_made": ready_made_replay,
     "trace.trace": trace,
+    "why.replay": story,
 }
 """For each kind, a function that queues a job, and returns a check that it was done, and done only once."""
 

@@ -5,8 +5,6 @@ import re
 from typing import Any
 
 import pytest
-from django.db import connection
-from django.db.migrations.executor import MigrationExecutor
 from django.test import Client
 from django.utils import timezone
 
@@ -14,6 +12,7 @@ from clusterlab.accounts.models import OwnedLab
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.models import Lab
 from tests.support.server.learner import Learner
+from tests.support.server.migrations import migrate_again
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 NAME = "incident-1-7"
@@ -34,9 +33,7 @@ def store_incident(**fields: Any) -> Client:
     OwnedLab.objects.update(lesson=NAME)
     Run.objects.update(lesson=NAME, **WORK, **fields)
     Lab.objects.update(watch={"id": "repair/do"}, pace={"frozen": True, "holders": ["teacher"]})
-    MigrationExecutor(connection).migrate([("lessons", "0016_from_week")])
-    executor = MigrationExecutor(connection)
-    executor.migrate(executor.loader.graph.leaf_nodes())
+    migrate_again("lessons", "0017_close_incidents")
     return learner.client
 
 

@@ -69,13 +69,13 @@ def test_only_heavy_jobs_can_be_canceled(admin_client, admin_user, clock):
     ownership.renew_leases([], "host")
     worker.pulse({GRADING, HEAVY})
     check = check_jobs.start(admin_user.pk, "cue", {})
-    grade = queues.enqueue("practice.grade_next", queue=GRADING)
+    grade = queues.enqueue("practice.grade", queue=GRADING)
     lease.claim(HEAVY)
     clock.advance(3)
 
     text = text_of(admin_client.get(URL))
     assert "classroom.check_sheet Running now · 3 s · heavy · admin" in text
-    assert "practice.grade_next Waiting for a worker · 3 s · tasks" in text
+    assert "practice.grade Waiting for a worker · 3 s · tasks" in text
     assert "stalled" not in text
     (form,) = cancel_forms(admin_client)
     assert "was canceled" in text_of(admin_client.post(URL, form, follow=True))

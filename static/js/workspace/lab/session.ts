@@ -23,7 +23,7 @@ import type { TraceState } from "../trace/trace-view.tsx";
 
 const PANELS_KEY = "clusterlab.beside";
 const DETAILS_KEY = "clusterlab.details";
-/** Each panel by its stored name. Earlier releases stored several, and the first of these wins. */
+/** Each panel by its stored name. */
 const STORED_PANELS = {
   terminal: "terminal",
   editor: "editor",

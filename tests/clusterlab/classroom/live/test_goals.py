@@ -14,6 +14,7 @@ from tests.support.server.author import run_in_lab
 from tests.support.server.candidate import run_jobs
 from tests.support.server.classroom import Hall, an_instructor
 from tests.support.server.hand_outs import GOAL, work
+from tests.support.server.migrations import migrate_again
 
 pytestmark = pytest.mark.django_db(transaction=True)
 SURVIVAL = {"kind": "survives", "app": "pay", "failure": "node"}
@@ -69,6 +70,7 @@ def test_a_goal_that_was_stored_without_a_text_for_its_finding_is_still_checked(
     room = hall.room
     del room.goal["found"]
     room.save()
+    migrate_again("classroom", "0011_goal_findings")
     work(hall, mina, "kubectl run hello --image=nginx:1.27")
     assert finished(hall) == {"Mina"}
 
