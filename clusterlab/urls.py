@@ -5,6 +5,7 @@ from django.views.i18n import set_language
 
 from clusterlab.chaos import views as chaos
 from clusterlab.classroom.views import kubeconfigs
+from clusterlab.editor import uploads
 from clusterlab.editor import views as editor
 from clusterlab.exam_rules import (
     CLOSED,
@@ -84,6 +85,7 @@ urlpatterns = [
     OPEN.path("words/<str:language>.js", views.words_script, name="words-script"),
     OPEN.path("terminal/<str:language>.json", views.terminal, name="terminal"),
     OPEN.path("schema/<str:language>/<str:name>.json", editor.schema, name="schema"),
+    OPEN.path("editor/decode", uploads.decode, name="editor-decode"),
     OPEN.path("teach/status", site_status, name="site-status"),
     path("", include("clusterlab.accounts.urls")),
     path("", include("clusterlab.replays.urls")),

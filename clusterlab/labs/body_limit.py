@@ -46,6 +46,8 @@ def limit_for(path: str) -> int:
     """Return the size of the largest body that a path accepts."""
     if path.startswith("/on-call/runs/") and path.endswith("/act"):
         return limits.ON_CALL_BODY_BYTES_MAX
+    if path == "/editor/decode":
+        return limits.EDITOR_BODY_BYTES_MAX
     if path.startswith(("/teach/library/", "/teach/tasks/")):
         return limits.LIBRARY_BODY_BYTES_MAX
     if path.startswith("/teach/courses/") and path.endswith(("/people/import", "/plan")):

@@ -22,6 +22,9 @@ LIBRARY_BODY_BYTES_MAX = 2 * 1024 * 1024
 ROSTER_BODY_BYTES_MAX = 2 * 1024 * 1024
 """The size of a request that imports a roster (400 bytes for each of 5,000 students) or saves a term plan."""
 
+EDITOR_BODY_BYTES_MAX = 768 * 1024
+"""The size of a request that decodes an uploaded file: the largest file that a lab holds, in base64."""
+
 ON_CALL_BODY_BYTES_MAX = 2 * 1024 * 1024
 """The size of a request that stores a line in On call, with output such as that of `kubectl get all -o json`."""
 

@@ -1,24 +1,30 @@
-"""Text file decoding: UTF-8, UTF-16 with a byte order mark, and CP949 ("ANSI" on Korean Windows)."""
+"""Turns a file's bytes into text, for rosters, scripts, content and uploads alike."""
 
 import codecs
 import re
 import sys
 from io import TextIOWrapper
 
-BYTE_ORDER_MARKS = {
-    codecs.BOM_UTF8: "utf-8-sig",
-    codecs.BOM_UTF16_LE: "utf-16",
-    codecs.BOM_UTF16_BE: "utf-16",
-}
-KOREAN = re.compile(r"[\x00-\x7f\u3000-\u303f\u3130-\u318f\uac00-\ud7a3\uff00-\uffef·…—‘’“”→←↑↓×]*")
-"""The characters of Korean text. Most Western text fails this test when it is decoded as CP949."""
+from charset_normalizer import CharsetMatch, from_bytes
+
+ENCODINGS = ["ascii", "utf_8", "utf_16", "cp1252", "euc_kr", "cp949", "utf_16_le", "utf_16_be"]
+"""What editors and spreadsheets save. The earlier one wins a tie, as between it’s and it뭩."""
+CHUNK_BYTES = 512
+"""Every chunk of this size is rated, because a single name can be all that isn't ASCII."""
+CHAOS_MAX = 0.6
+"""The library's highest rating for a guess that is used. A very short Korean text can reach 0.5."""
+KOREAN = re.compile("[가-힣](?![A-Za-z])|[·×\u2010-\u318f\uff00-\uffef]")
+"""A syllable that ends a word, or a symbol. In EUC-KR, the everyday part of CP949, these outrank the library's
+rating, which prefers URLÀ» to URL을."""
 
 
 class UnsupportedEncoding(ValueError):
-    """A file's encoding is unsupported. `line` is where decoding failed."""
+    """A file's encoding is unknown. `line` is the first one that isn't UTF-8 text."""
 
     def __init__(self, line: int, file: str = "") -> None:
-        super().__init__("the file's encoding is not UTF-8. Save it as UTF-8 and try again.")
+        super().__init__(
+            "the file's encoding is not UTF-8, and can't be identified. Save it as UTF-8 and try again."
+        )
         self.line, self.file = line, file
 
 
@@ -30,26 +36,39 @@ def escape_unencodable_output() -> None:
 
 
 def decode_text(content: bytes) -> str:
-    """Decode a file's content. Raise UnsupportedEncoding if that fails."""
-    encoding = next(
-        (name for mark, name in BYTE_ORDER_MARKS.items() if content.startswith(mark)), "utf-8"
+    """Return a file's text, without a byte order mark. Raise UnsupportedEncoding if its encoding is unknown."""
+    matches = from_bytes(
+        content,
+        cp_isolation=ENCODINGS,
+        chunk_size=CHUNK_BYTES,
+        steps=len(content) // CHUNK_BYTES + 1,
+        # UTF-8 has to stay in the running however odd its text is.
+        threshold=float("inf"),
+        # Neither the language of a manifest's keys nor a charset= in its values says how it was saved.
+        language_threshold=1.0,
+        preemptive_behaviour=False,
     )
-    try:
-        return content.decode(encoding)
-    except UnicodeDecodeError as problem:
-        line = content.count(b"\n", 0, problem.start) + 1
-    try:
-        decoded = content.decode("cp949")
-    except UnicodeDecodeError:
-        raise UnsupportedEncoding(line) from None
-    if not _is_korean(decoded):
-        raise UnsupportedEncoding(line)
-    return decoded
+    best = min(filter(_is_plausible, matches), key=_rank, default=None)
+    if best is None:
+        readable = re.split("[\0\ufffd]", content.decode(errors="replace"), maxsplit=1)[0]
+        raise UnsupportedEncoding(readable.count("\n") + 1)
+    return str(best)
 
 
-def _is_korean(text: str) -> bool:
-    # Windows-1252 pairs such as the ’s in it’s are valid CP949, but only as rare syllables outside
-    # of KS X 1001. Real Korean consists mostly of the common ones, whose bytes are both above 0xA0.
-    pairs = [each.encode("cp949") for each in text if not each.isascii()]
-    rare_count = sum(min(pair) <= 0xA0 for pair in pairs)
-    return KOREAN.fullmatch(text) is not None and rare_count * 2 <= len(pairs)
+def _is_certain(match: CharsetMatch) -> bool:
+    return match.bom or (match.encoding in ("ascii", "utf_8") and 0 not in match.raw)
+
+
+def _is_plausible(match: CharsetMatch) -> bool:
+    if match.raw.startswith((codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return match.bom
+    # Almost any bytes are Chinese characters in UTF-16.
+    if match.encoding.startswith("utf_16") and "Basic Latin" not in match.alphabets:
+        return False
+    return _is_certain(match) or match.chaos <= CHAOS_MAX
+
+
+def _rank(match: CharsetMatch) -> tuple[bool, bool, float, int]:
+    is_korean = "euc_kr" in match.could_be_from_charset and KOREAN.search(str(match))
+    order = min(map(ENCODINGS.index, match.could_be_from_charset))
+    return not _is_certain(match), not is_korean, match.chaos, order

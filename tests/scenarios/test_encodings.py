@@ -21,9 +21,30 @@ def test_a_korean_text_is_read_in_any_common_encoding(encoding: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "content", ["wait 1s\n# café, über".encode("latin-1"), b"wait 1s\n\xff\x00"]
+    ("phrase", "encoding"),
+    [
+        *((each, "cp949") for each in ("파드", "가", "URL을", "a → b", "it’s", "똠양꿍")),
+        *((each, "cp1252") for each in ("it’s", "Größe", "Äpfel", "INSCRIÇÃO", "20 °C")),
+        *((each, "utf-8") for each in ("é", "┌─┬─┐", "\x1b[31m±×÷§¶", "charset=windows-1252 é")),
+    ],
 )
-def test_an_ambiguous_encoding_is_reported_with_its_line(content: bytes) -> None:
+@pytest.mark.parametrize("lines", [2, 900])
+def test_a_single_phrase_decides_the_encoding(phrase: str, encoding: str, lines: int) -> None:
+    text = "kubectl get pods\n" * lines + f"# {phrase}\n" + "kubectl get nodes\n" * (lines // 3)
+
+    assert decode_text(text.encode(encoding)) == text
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        b"wait 1s\n\xff\x00",
+        b"wait 1s\n# \x81\n",
+        "wait 1s\n# ".encode("utf-8-sig") + "café".encode("cp1252"),
+        "wait 1s\n# Проверка работы всех узлов кластера".encode("cp1251"),
+    ],
+)
+def test_an_unknown_encoding_is_reported_with_its_line(content: bytes) -> None:
     with pytest.raises(UnsupportedEncoding) as raised:
         decode_text(content)
     assert raised.value.line == 2
@@ -46,10 +67,14 @@ def test_a_korean_manifest_keeps_its_text(tmp_path: Path, encoding: str) -> None
     assert apply_manifest(tmp_path, "안녕하세요 똠양꿍", encoding) == "안녕하세요 똠양꿍"
 
 
-@pytest.mark.parametrize("text", ["café", "it’s", "Äpfel"])
-def test_a_windows_1252_manifest_is_rejected_for_its_encoding(tmp_path: Path, text: str) -> None:
+@pytest.mark.parametrize("text", ["café", "it’s", "Äpfel", "Größe"])
+def test_a_windows_1252_manifest_keeps_its_text(tmp_path: Path, text: str) -> None:
+    assert apply_manifest(tmp_path, text, "cp1252") == text
+
+
+def test_a_manifest_in_an_unknown_encoding_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ScriptError, match=r"line 1: a\.yaml:5: the file's encoding is not UTF-8"):
-        apply_manifest(tmp_path, text, "cp1252")
+        apply_manifest(tmp_path, "Menü", "cp850")
 
 
 def test_a_binary_file_next_to_a_script_is_not_an_encoding_error(tmp_path: Path) -> None:

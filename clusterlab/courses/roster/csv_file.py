@@ -5,7 +5,6 @@ import io
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from itertools import islice
 from typing import NamedTuple
 
@@ -14,16 +13,13 @@ from django.utils.translation import gettext
 
 from clusterlab.courses import limits
 from clusterlab.courses.roster import columns
-from simulation.scenarios.encodings import BYTE_ORDER_MARKS
+from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
 
 MARKUP = re.compile(r"\s*<(\?xml|!doctype|html|head|meta|style|table)\b", re.IGNORECASE)
 """Some school systems save a web page with an .xls name."""
 NOT_A_TABLE = re.compile(rb'\s*(%PDF|%!PS|\{\\rtf|\x89PNG|GIF8[79]a|\xff\xd8\xff|\[?\s*\{\s*")')
 """The first bytes of documents, images and JSON, which could otherwise pass as a list of names."""
 CONTROL_CHARACTER = re.compile(r"[\x01-\x08\x0e-\x1f]")
-KOREAN_WORD = re.compile("[가-힣]{2}")
-"""Accented letters can decode as a CP949 syllable, but not as two in a row. This test, unlike the one for
-lesson files, accepts the Hanja and symbols that Korean rosters often have."""
 SEPARATOR_LINE = re.compile(r'"?sep=([^\w"\r\n])"?[,;\t]*\s*', re.IGNORECASE)
 
 
@@ -52,25 +48,19 @@ def decode(content: bytes) -> str:
                 "ClusterLab can’t read this file, because it’s a PDF, an image or something else that isn’t a table. Choose an Excel or CSV file, or paste the list below."
             )
         )
-    for encoding in _likely_encodings(content):
-        with suppress(UnicodeDecodeError):
-            text = content.decode(encoding)
-            is_binary = len(CONTROL_CHARACTER.findall(text)) * 20 > len(text)
-            if not is_binary and (encoding != "cp949" or KOREAN_WORD.search(text)):
-                return text
-    raise ValidationError(
-        gettext("ClusterLab can’t read this file. Save it as CSV UTF-8 and try again.")
-    )
-
-
-def _likely_encodings(content: bytes) -> list[str]:
-    if marked := [name for mark, name in BYTE_ORDER_MARKS.items() if content.startswith(mark)]:
-        return marked
-    if content.count(0) * 20 > len(content):
-        # UTF-16 has a zero byte next to each digit, separator and line break.
-        is_little_endian = content[1::2].count(0) >= content[::2].count(0)
-        return ["utf-16-le" if is_little_endian else "utf-16-be"]
-    return ["utf-8", "cp949", "cp1252"]
+    try:
+        text = decode_text(content)
+    except UnsupportedEncoding:
+        raise ValidationError(
+            gettext(
+                "ClusterLab can’t tell which text encoding this file uses. Save it as CSV UTF-8 and try again."
+            )
+        ) from None
+    if len(CONTROL_CHARACTER.findall(text)) * 20 > len(text):
+        raise ValidationError(
+            gettext("ClusterLab can’t read this file. Save it as CSV UTF-8 and try again.")
+        )
+    return text
 
 
 def read_rows(text: str) -> list[Row]:

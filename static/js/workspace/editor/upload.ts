@@ -1,6 +1,7 @@
 // Copies files and folders from the learner's computer into the lab.
 
 import { sleep } from "../../core/clock.ts";
+import { send } from "../../core/requests.ts";
 import { t } from "../../words.js";
 import { type LabFiles, type Rejection, explain } from "./files.ts";
 
@@ -14,20 +15,6 @@ const PAUSE_MS = 150;
 
 /** A file, or the promise of one, and its path in the lab. */
 export type Upload = [name: string, file: File | Promise<File>];
-
-/** Decode a text file as editors save it: in UTF-8, UTF-16 or Korean Windows's code page. Return null for anything else. */
-export function decodeText(bytes: Uint8Array): string | null {
-  const utf16 = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2).join()];
-  for (const encoding of utf16 ? [utf16] : ["utf-8", "euc-kr"]) {
-    try {
-      const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-      return text.includes("\0") ? null : text.replace(/\r\n?/g, "\n");
-    } catch {
-      continue;
-    }
-  }
-  return null;
-}
 
 /** List what was dropped. Call this during the event, because the browser empties `transfer` afterward. */
 export function droppedFiles(transfer: DataTransfer): AsyncIterable<Upload> {
@@ -51,11 +38,12 @@ export async function* walk(entries: Iterable<FileSystemEntry | File>): AsyncIte
   }
 }
 
+/** The server decides how a file is encoded, as it does for scripts and rosters. */
 async function readText(file: File): Promise<string> {
   if (file.size > FILE_BYTES_MAX) throw { reason: { key: "files-too-large", params: { limit_bytes: FILE_BYTES_MAX } } };
-  const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-  if (text === null) throw new Error(t("Only text files can be added. If it’s text, save it as UTF-8."));
-  return text;
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const content = btoa(Array.from(bytes, (each) => String.fromCharCode(each)).join(""));
+  return (await send<{ text: string }>("/editor/decode", { content })).text;
 }
 
 /** Add files to the lab. Return their names, and a note for each one that was skipped or that replaced another. */

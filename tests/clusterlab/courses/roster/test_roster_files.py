@@ -109,12 +109,13 @@ Student 10,10,nowhere
     ("content", "words"),
     [
         (b"<html><table><tr><td>Name", "HTML"),
+        (b"Name,ID\nM\x81 1,7", "which text encoding"),
         (b"%PDF\x81\x8d\xff", "can’t read"),
         (b"", "No students"),
         (b"Name,ID\n", "No students"),
         (b"Student\n" * 6_000, "too long"),
     ],
-    ids=["web page", "binary", "empty", "header", "long"],
+    ids=["web page", "encoding", "binary", "empty", "header", "long"],
 )
 def test_unusable_files(content, words):
     with pytest.raises(ValidationError, match=words):
