@@ -7,8 +7,9 @@ from io import TextIOWrapper
 
 from charset_normalizer import CharsetMatch, from_bytes
 
-ENCODINGS = ["ascii", "utf_8", "utf_16", "cp1252", "euc_kr", "cp949", "utf_16_le", "utf_16_be"]
-"""What editors and spreadsheets save. The earlier one wins a tie, as between it’s and it뭩."""
+ENCODINGS = ["utf_8", "utf_16", "cp1252", "euc_kr", "cp949", "utf_16_le", "utf_16_be"]
+"""What editors and spreadsheets save. The earlier one wins a tie, as between it’s and it뭩. With "ascii" in
+the list, the library would stop at CP949 without rating Windows-1252."""
 CHUNK_BYTES = 512
 """Every chunk of this size is rated, because a single name can be all that isn't ASCII."""
 CHAOS_MAX = 0.6
@@ -56,7 +57,7 @@ def decode_text(content: bytes) -> str:
 
 
 def _is_certain(match: CharsetMatch) -> bool:
-    return match.bom or (match.encoding in ("ascii", "utf_8") and 0 not in match.raw)
+    return match.bom or (match.encoding == "utf_8" and 0 not in match.raw)
 
 
 def _is_plausible(match: CharsetMatch) -> bool:
