@@ -28,6 +28,9 @@ class Courses(Protocol):
     def classes_of(self, user_id: int) -> QuerySet[Classroom]:
         """Return the classes that an account can run."""
 
+    def outside_courses(self, rooms: QuerySet[Classroom]) -> QuerySet[Classroom]:
+        """Return those of some classes that belong to no course."""
+
     def course_of(self, room: Classroom) -> CourseLink | None:
         """Return the course that a class belongs to."""
 

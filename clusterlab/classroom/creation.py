@@ -26,7 +26,8 @@ def open_class(
 
     With a `source`, the class begins in a copy of that lab.
     """
-    if Classroom.objects.filter(owner=owner, is_rehearsal=False).count() >= limits.CLASSES_MAX:
+    own = Classroom.objects.filter(owner=owner, is_rehearsal=False)
+    if own.exclude(pk__in=retention.old_classes()).count() >= limits.CLASSES_MAX:
         raise Refused("too-many-classes")
     link = forks.copy_lab(source) if source else None
     return _open(text, is_started, link=link, owner=owner, code=codes.new_code(), names=names)

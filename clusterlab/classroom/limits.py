@@ -21,7 +21,7 @@ SEAT_LETTERS_MAX = 6
 """Length of a seat label. Enough for a row and a number."""
 
 CLASSES_MAX = 100
-"""Classes per instructor account. Deleting old classes makes room."""
+"""Classes per instructor account. Those that are only kept for their course don't count."""
 
 # --- what is said in a class
 

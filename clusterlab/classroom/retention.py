@@ -1,14 +1,14 @@
-"""Data retention for classes: ends abandoned classes and deletes old ones."""
+"""Data retention for classes: ends abandoned classes and deletes old ones. A course's classes stay with it."""
 
 from datetime import timedelta
 
 from celery import shared_task
 from django.conf import settings
 from django.db import transaction
-from django.db.models import F
+from django.db.models import F, QuerySet
 from django.utils import timezone
 
-from clusterlab.classroom import limits
+from clusterlab.classroom import course_hooks, limits
 from clusterlab.classroom.live import class_keys
 from clusterlab.classroom.members import revocation
 from clusterlab.classroom.models import Classroom, Member
@@ -33,6 +33,14 @@ def delete_class(room: Classroom) -> None:
         Lab.objects.filter(id__in=labs).delete()
 
 
+def old_classes() -> QuerySet[Classroom]:
+    """Return the classes that only a course would still keep."""
+    if not settings.CLASSES_KEPT_DAYS:
+        return Classroom.objects.none()
+    old = timezone.now() - timedelta(days=settings.CLASSES_KEPT_DAYS)
+    return Classroom.objects.filter(ended_at__lt=old)
+
+
 @shared_task(name="classroom.forget_classes", ignore_result=True)
 def forget_classes() -> None:
     """End classes that were left open, and delete those that are old."""
@@ -41,7 +49,5 @@ def forget_classes() -> None:
     open_ones = Classroom.objects.filter(ended_at=None, begun_at__lt=left)
     class_keys.revoke_visit_keys(Member.objects.filter(room__in=open_ones).exclude(help=""))
     open_ones.update(ended_at=now, ended_code=F("code"), code=None)
-    if settings.CLASSES_KEPT_DAYS:
-        old = now - timedelta(days=settings.CLASSES_KEPT_DAYS)
-        for room in Classroom.objects.filter(ended_at__lt=old).select_related("link"):
-            delete_class(room)
+    for room in course_hooks.courses.outside_courses(old_classes()).select_related("link"):
+        delete_class(room)

@@ -33,6 +33,10 @@ class CourseClasses:
         own = Q(owner=user_id, meeting=None)
         return Classroom.objects.filter(own | Q(id__in=meetings.values("room")))
 
+    def outside_courses(self, rooms: QuerySet[Classroom]) -> QuerySet[Classroom]:
+        """Return those of some classes that belong to no course."""
+        return rooms.filter(meeting=None)
+
     def course_of(self, room: Classroom) -> CourseLink | None:
         """Return the course that a class belongs to."""
         course = Course.objects.filter(meetings__room=room).first()

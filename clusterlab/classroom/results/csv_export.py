@@ -57,7 +57,6 @@ def _headings(questions: list[Fields]) -> list[str]:
         gettext("steps solved with the lesson’s solution"),
         gettext("steps solved by the instructor"),
         gettext("steps disrupted by the instructor"),
-        gettext("commands by the student in their copy"),
         gettext("commands by the instructor"),
         gettext("faults from the instructor"),
         *(
@@ -95,7 +94,6 @@ def _cells(member: Fields) -> list[object]:
         member["solution"],
         member["helped"],
         member["disrupted"],
-        "" if member["commands"] is None else member["commands"],
         member["work"].instructor_commands,
         member["work"].faults,
         *(

@@ -21,7 +21,7 @@ from clusterlab.content.sheets.cues import localize
 from clusterlab.content.texts import Text, to_plain_text
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs.actions import UNSURE
-from clusterlab.lessons.runs.task_outcomes import HELPED, SOLUTION, SOLVED
+from clusterlab.lessons.runs.task_outcomes import HELPED, SIGNED_OUT, SOLUTION, SOLVED
 
 Fields = dict[str, Any]
 LATE_AFTER_MINUTES = 5
@@ -29,6 +29,7 @@ CHALLENGE_OUTCOMES = {
     SOLVED: gettext_noop("Passed the challenge"),
     SOLUTION: gettext_noop("Passed the challenge after seeing its solution"),
     HELPED: gettext_noop("Passed the challenge with an instructor’s help"),
+    SIGNED_OUT: gettext_noop("Passed the challenge before signing in"),
 }
 
 
@@ -127,7 +128,7 @@ def _members(room: Classroom, questions: list[Fields]) -> Fields:
             "work": own,
             "goals_met": member.goals_met,
             "challenge": describe_challenge(own.tasks.get(challenge, "")) if challenge else "",
-            "commands": member.commands if member.copy or member.commands else None,
+            "has_copy": bool(member.copy or member.commands),
         }
         row["score"] = row["correct"] + row["tasks_solved"]
         row["possible"] = graded + row["tasks_given"]
@@ -138,7 +139,7 @@ def _members(room: Classroom, questions: list[Fields]) -> Fields:
         "has_tasks": bool(tasks),
         "has_challenge": bool(challenge),
         "has_goals": bool(room.goal) or any(each.goals_met for each in members),
-        "has_copies": any(each["commands"] is not None for each in rows),
+        "has_copies": any(each["has_copy"] for each in rows),
         "has_lesson_work": any(each["step"] for each in rows),
         "has_repeats": any(len(each["rounds"]) > 1 for each in questions),
         "has_interventions": any(each.faults or each.instructor_commands for each in work.values()),

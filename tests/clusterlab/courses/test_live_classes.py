@@ -8,13 +8,14 @@ from django.test import Client
 from django.utils import timezone
 
 from clusterlab.accounts.models import Person
-from clusterlab.classroom import retention
+from clusterlab.classroom import limits, retention
 from clusterlab.classroom.members import transfer
 from clusterlab.classroom.models import Classroom, Member, ReturnRequest
 from clusterlab.classroom.permissions import STAFF
 from clusterlab.classroom.screens.snapshots import take_snapshot
 from clusterlab.courses.models import ASSISTANT, Attendance, Change, Meeting, Staff, Student
 from clusterlab.lessons.models import Run
+from clusterlab.runtime.models import Lab
 from tests.support.server.classroom import Hall
 from tests.support.server.courses import enroll, new_course, staff_client
 
@@ -190,7 +191,7 @@ def test_renaming_a_class_renames_its_meeting(course):
     assert Meeting.objects.get().title == "Week 2"
 
 
-def test_attendance_outlasts_the_class(course, instructor):
+def test_a_courses_class_keeps_its_results(course, instructor, monkeypatch):
     room = open_class(course, instructor)
     enroll(course)[1].get(f"/join/{room.code}")
     enroll(course, "Student 02")
@@ -198,9 +199,15 @@ def test_attendance_outlasts_the_class(course, instructor):
     Classroom.objects.update(ended_at=timezone.now() - timedelta(days=400))
 
     retention.forget_classes()
+    Lab.objects.all().delete()
 
     page = instructor.get(f"{course.url}/classes").text
-    assert "1 of 2 attended" in page and f"/class/{room.id}" not in page
+    assert "1 of 2 attended" in page and f"/class/{room.id}/results" in page
+    assert "as long as the course" in instructor.get(f"/class/{room.id}/results").text
+    assert "Student 01" in instructor.get(f"/class/{room.id}/results.csv").text
+    monkeypatch.setattr(limits, "CLASSES_MAX", 1)
+    open_class(course, instructor)
+    assert course.meetings.count() == 2
 
 
 def test_a_class_only_counts_once_a_student_joined_or_is_marked_present(course, instructor):

@@ -333,7 +333,7 @@ def test_results_have_every_vote_after_the_released_columns() -> None:
     assert hall.picture().yous[hall.member("gold tern")]["score"] == {"correct": 1, "of": 1}
 
 
-def test_results_count_the_commands_in_a_students_copies() -> None:
+def test_results_leave_out_the_command_count_that_a_browser_reports() -> None:
     hall = Hall()
     tern = hall.join("gold tern")
     hall.join("grey hare")
@@ -343,9 +343,12 @@ def test_results_count_the_commands_in_a_students_copies() -> None:
         tern.post(f"/class/{hall.id}/own")
         hall.do("ran", tern)
 
-    counts = [row["commands by the student in their copy"] for row in table(hall).values()]
+    page = hall.browser.get(f"/class/{hall.id}/results").text
 
-    assert counts == ["2", ""]
+    assert "Opened a copy" in page and "Didn’t open a copy" in page
+    assert [each for each in table(hall)["gold tern"] if "commands" in each] == [
+        "commands by the instructor"
+    ]
 
 
 def test_a_student_without_a_lab_stays_in_the_results() -> None:
