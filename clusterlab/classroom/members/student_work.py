@@ -25,6 +25,7 @@ from clusterlab.lessons.runs.task_outcomes import (
     HELPED,
     SOLUTION,
     SOLVED,
+    challenge_outcome,
     check_for_help,
 )
 from clusterlab.runtime.actors import CLASS_ACTOR
@@ -196,7 +197,7 @@ def _outcome(run: Run, step: Step, journals: Journals) -> str:
     if not has_reached_goal(run, step):
         return DISRUPTED if journals.count({run.pins[step.id]}, FAULT) else OPEN
     if step.challenge:
-        return str(run.task_outcomes[CHALLENGE][0])
+        return challenge_outcome(run)
     if _is_help(journals.senders(run, step)):
         return HELPED
     return SOLUTION if run.hints.get(f"{step.id}/do") == HINT_COUNT else SOLVED

@@ -38,9 +38,9 @@ def record_run(instance: Run, raw: bool = False, **_: Any) -> None:
 
 @receiver(signed_in)
 def record_earlier_work(student: Student, **_: Any) -> None:
-    """Give a student who has just signed in credit for the lessons that they took before.
+    """Record the lessons that a student took before signing in. Only their work as a student earns credit.
 
-    Signing in may have merged two people, so the student's other courses get the credit too.
+    Signing in may have merged two people, so the student's other courses get the records too.
     """
     lessons, enrollments = all_lessons(), list(Student.enrolled.filter(person=student.person_id))
     for run in Run.objects.filter(person=student.person_id, lesson__in=list(lessons)):

@@ -13,6 +13,7 @@ from clusterlab.accounts.models import Person, hash_token
 from clusterlab.courses import dates, limits
 from clusterlab.courses.access import signed_in_students
 from clusterlab.courses.models import SignIn, Staff, Student
+from clusterlab.courses.roster import signed_out_work
 
 signed_in = Signal()
 """Sent with `student` and `request` after a browser has signed in and its progress has been merged."""
@@ -79,6 +80,8 @@ def _keep_progress(request: HttpRequest, student: Student) -> None:
     earlier = visitors.get_person(request)
     if earlier is None:
         return
+    if not earlier.enrollments.exists():
+        signed_out_work.mark(earlier)
     trusted = set(SignIn.objects.filter(student__person=earlier).values_list("token", flat=True))
     if student.person is None:
         earlier.revoke(earlier.digests() - trusted)

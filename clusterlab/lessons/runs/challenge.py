@@ -58,6 +58,8 @@ class Attempt(msgspec.Struct):
     """What the latest passing test measured."""
     bests: dict[str, int] = {}
     """The learner's lowest trade-off costs, by `variant_key`."""
+    began_signed_out: bool = False
+    """Whether the variant was opened before its learner signed in to a course, so that it earns no credit."""
     is_improving: bool = False
     """Whether the learner has passed, and then asked for another try. Nothing takes that pass away."""
 

@@ -11,6 +11,8 @@ from clusterlab.lessons.models import Run
 
 SOLVED, SOLUTION, HELPED = "solved", "solution", "helped"
 UNAIDED = "unaided"
+SIGNED_OUT = "signed-out"
+"""Solved before its learner signed in to a course. It's progress, but earns no credit: anyone could have done it."""
 CHALLENGE, UNAIDED_CHALLENGE = "/challenge", "/unaided"
 """The keys of `Run.task_outcomes` for a passed challenge, and for one that was passed without a hint."""
 REVEALED = "/revealed"
@@ -30,6 +32,8 @@ def record_challenge(
 ) -> str:
     """Record that a challenge was passed, and return how. `worked_at` is the Unix time of its last command."""
     outcome = _outcome(run, step, used_solution)
+    if outcome == SOLVED and run.challenge.get("began_signed_out"):
+        outcome = SIGNED_OUT
     is_unaided = outcome == SOLVED and not used_hints and REVEALED not in run.task_outcomes
     keys = [CHALLENGE, UNAIDED_CHALLENGE] if is_unaided else [CHALLENGE]
     merge(run, dict.fromkeys(keys, (outcome, worked_at or clock.time())))
@@ -43,8 +47,13 @@ def record_reveal(run: Run) -> None:
 
 def challenge_result(run: Run) -> str:
     """Return the best way in which a run's challenge was passed: UNAIDED, SOLVED, SOLUTION or HELPED. It's "" until then."""
-    outcomes = run.task_outcomes
-    return UNAIDED if UNAIDED_CHALLENGE in outcomes else str(outcomes.get(CHALLENGE, [""])[0])
+    return UNAIDED if UNAIDED_CHALLENGE in run.task_outcomes else challenge_outcome(run)
+
+
+def challenge_outcome(run: Run) -> str:
+    """Like `challenge_result`, without regard to hints."""
+    outcome = str(run.task_outcomes.get(CHALLENGE, [""])[0])
+    return SOLVED if outcome == SIGNED_OUT else outcome
 
 
 def passed_at(run: Run) -> float | None:

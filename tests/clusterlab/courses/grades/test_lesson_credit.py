@@ -1,14 +1,11 @@
 """Without its challenge, a lesson counts when the student has reached its end and solved its graded steps."""
 
-from datetime import timedelta
-
 import pytest
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
 from clusterlab.classroom.live import lab_control
 from clusterlab.content.lessons import registry, scenes
-from clusterlab.courses import dates
 from clusterlab.courses.grades import lesson_rules
 from clusterlab.courses.models import LESSONS, LessonRecord, Student
 from clusterlab.lessons.models import Run
@@ -136,23 +133,22 @@ def test_tasks_that_a_class_jumped_over_earn_nothing(clock):
     assert walker.state["number"] == 1 and walker.notice()["redo"] is None
 
 
-@pytest.mark.parametrize(
-    ("way", "is_older_run"), [("alone", False), ("alone", True), ("hint", True)]
-)
-def test_earlier_progress_comes_along_with_its_time(way, is_older_run, clock):
+@pytest.mark.parametrize("is_older_run", [False, True])
+def test_steps_that_were_solved_while_signed_out_count_once_they_are_redone(is_older_run):
     walker = Walker()
     walker.begin()
-    walker.finish(way)
+    walker.finish()
     if is_older_run:
         Run.objects.update(task_outcomes={})
-    done_at = Run.objects.get().done_at
-    clock.advance(3600)
     student = Student.objects.create(course=new_course(), name="Student 01")
 
     walker.client.post(f"/signin/{student.secret}", {"keep_progress": "on"})
 
-    assert LessonRecord.objects.get().completed_at == (done_at if way == "alone" else None)
-    assert done_at < dates.now() - timedelta(minutes=59)
+    record = LessonRecord.objects.get()
+    assert record.is_finished and record.completed_at is None
+    walker.begin(again="1")
+    walker.finish()
+    assert LessonRecord.objects.get().completed_at is not None
 
 
 def test_a_learner_without_a_course_costs_one_query_and_sees_no_notices():

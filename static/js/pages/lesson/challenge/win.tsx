@@ -32,6 +32,7 @@ export function Win({
   const caveat = {
     solution: t("You used the solution. Pass a new variant to make it count."),
     helped: t("Your instructor helped. Pass a new variant to make it count."),
+    "signed-out": t("You started before you signed in. Pass a new variant to make it count."),
   }[outcome];
   return (
     <div id="win" ref={top} class={styles.win}>
