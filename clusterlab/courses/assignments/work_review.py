@@ -25,7 +25,7 @@ from clusterlab.courses.models import (
 )
 from clusterlab.disclosure import challenge_tasks
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs.task_outcomes import HELPED, SOLUTION, SOLVED
+from clusterlab.lessons.runs.task_outcomes import HELPED, SIGNED_OUT, SOLUTION, SOLVED
 from clusterlab.practice import task_labs
 from clusterlab.practice.models import PENDING, AttemptTask, SavedWork
 from clusterlab.practice.result_views import task_card
@@ -37,6 +37,7 @@ OUTCOMES = {
     SOLVED: gettext_noop("Solved by the student"),
     SOLUTION: gettext_noop("Skipped or solved with the “Do it” hint, so it doesn’t count"),
     HELPED: gettext_noop("Solved with an instructor’s help, so it doesn’t count"),
+    SIGNED_OUT: gettext_noop("Solved before signing in, so it doesn’t count"),
 }
 
 

@@ -205,7 +205,7 @@ def test_a_lesson_is_read_however_an_editor_saved_it(
     assert found["saved"].structure == found["plain"].structure
 
 
-def test_the_korean_windows_ansi_encoding_is_read_and_a_western_character_is_reported(
+def test_the_korean_windows_ansi_encoding_is_read_and_an_unknown_one_is_reported(
     school: Write,
 ) -> None:
     folder = school("our-shop")
@@ -213,9 +213,9 @@ def test_the_korean_windows_ansi_encoding_is_read_and_a_western_character_is_rep
     (folder / "ko.md").write_bytes(korean.encode("cp949"))
     assert registry.school_lessons()["our-shop"].words["ko"].title in korean
 
-    (folder / "en.md").write_bytes("# A café\n\n## Ça\n".encode("latin-1"))
+    (folder / "en.md").write_bytes(b"# A caf\x81\n")
     assert reported_problems() == [
-        "our-shop/en.md:1: the file's encoding is not UTF-8. Save it as UTF-8 and try again."
+        "our-shop/en.md:1: the file's encoding is not UTF-8, and can't be identified. Save it as UTF-8 and try again."
     ]
 
 
