@@ -220,15 +220,7 @@ def was_helped(run: Run, step: Step, **_: Any) -> bool:
 
 
 def best_outcomes(run: Run, steps: list[Step]) -> dict[str, str]:
-    """Return the best outcome of each of these steps whose goal the learner has reached, by step ID.
-
-    Runs from earlier releases didn't record outcomes, so theirs are worked out from the labs' journals.
-    """
+    """Return the best outcome of each of these steps whose goal the learner has reached, by step ID."""
     recorded = run.task_outcomes
     keys = {step.id: CHALLENGE if step.challenge else step.id for step in steps}
-    found = {id: recorded[key][0] for id, key in keys.items() if key in recorded}
-    older = [step for step in steps if step.id not in found and has_reached_goal(run, step)]
-    if older:
-        journals = Journals(set(run.pins.values()))
-        found |= {step.id: _outcome(run, step, journals) for step in older}
-    return found
+    return {id: recorded[key][0] for id, key in keys.items() if key in recorded}

@@ -12,6 +12,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import class_control, run_labs
 from clusterlab.runtime.messaging.mailbox import Message, post
 from tests.support.server.courses import assign, enroll, new_course
+from tests.support.server.migrations import migrate_again
 from tests.support.server.random_walk import RandomWalk
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -140,6 +141,7 @@ def test_steps_that_were_solved_while_signed_out_count_once_they_are_redone(is_o
     walker.finish()
     if is_older_run:
         Run.objects.update(task_outcomes={})
+        migrate_again("lessons", "0018_fill_task_outcomes")
     student = Student.objects.create(course=new_course(), name="Student 01")
 
     walker.client.post(f"/signin/{student.secret}", {"keep_progress": "on"})
@@ -149,6 +151,19 @@ def test_steps_that_were_solved_while_signed_out_count_once_they_are_redone(is_o
     walker.begin(again="1")
     walker.finish()
     assert LessonRecord.objects.get().completed_at is not None
+
+
+@pytest.mark.parametrize("way", ["alone", "hint", "instructor"])
+def test_a_stored_run_without_outcomes_gets_those_that_it_would_have_recorded(way):
+    walker = Walker()
+    walker.begin()
+    walker.finish(way)
+    recorded = Run.objects.get().task_outcomes
+    Run.objects.update(task_outcomes={})
+
+    migrate_again("lessons", "0018_fill_task_outcomes")
+
+    assert Run.objects.get().task_outcomes == {id: [each[0], 0] for id, each in recorded.items()}
 
 
 def test_a_learner_without_a_course_costs_one_query_and_sees_no_notices():
