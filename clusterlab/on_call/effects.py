@@ -12,7 +12,7 @@ from functools import cache
 import msgspec
 from django.db import transaction
 
-from clusterlab.content.alerts.judge import EARLIER_RULES, RECOVERS_WITHIN, Outcome, judge
+from clusterlab.content.alerts.judge import RECOVERS_WITHIN, Outcome, judge
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.jobs.kinds import AGAIN, job
 from clusterlab.jobs.models import INTERACTIVE, TRIES, Job
@@ -94,7 +94,7 @@ def _has_pending(investigation: Investigation) -> bool:
 
 
 @job("on_call.check", INTERACTIVE, is_persistent=True, is_serial=True)
-def check(id: str, *_: object) -> object:
+def check(id: str) -> object:
     """Check an investigation's first pending line, or else its head. What can't be checked has no outcome."""
     investigation = Investigation.objects.filter(pk=id, opening__isnull=False).first()
     if investigation is None:
@@ -272,8 +272,7 @@ def _play(line: Line, without: Line | None = None) -> Snapshot:
 
 
 def _judge(investigation: Investigation, start: Snapshot) -> Outcome:
-    exemptions = () if investigation.compares_behavior else EARLIER_RULES
-    return judge(investigation.case, investigation.opening_snapshot, start, exemptions)
+    return judge(investigation.case, investigation.opening_snapshot, start)
 
 
 def _save(line: Line, effect: Effect) -> None:

@@ -56,8 +56,6 @@ def describe_opening(investigation: Investigation, opening: Opening) -> dict[str
         "routes": msgspec.to_builtins(opening.routes),
         "has_rematch": not (investigation.night or investigation.task_id)
         and has_rematch(investigation.case, opening.healthy),
-        "compares_behavior": True,
-        "marks_net_effects": True,
         "outcome": msgspec.to_builtins(judge(investigation.case, snapshot, snapshot)),
     }
     return {"opening": content, "facts": facts}

@@ -13,7 +13,7 @@ from clusterlab.on_call.reversals import pair_reversals
 from clusterlab.on_call.selection import has_new_cause
 from simulation.kernel.records import Json
 
-CLUE, NO_HELP, RELIEF, HARM, REPAIR = "clue", "no-help", "relief", "harm", "repair"
+CLUE, RELIEF, HARM, REPAIR = "clue", "relief", "harm", "repair"
 REPAIR_HINT = 3
 FEW_FAILURES = 50
 """A smaller difference could come from timing alone, so it's neither harm nor relief."""
@@ -109,11 +109,7 @@ class Review:
             return [gettext("Your last change couldn’t be checked.")]
         known = self.investigation.untouched_outcome.damage
         # If the learner broke something else, that may be why the alert goes on.
-        is_unclear = (
-            self.investigation.compares_behavior
-            and not outcome.is_restored
-            and any(each not in known for each in outcome.damage)
-        )
+        is_unclear = not outcome.is_restored and any(each not in known for each in outcome.damage)
         left = [] if outcome.is_fixed or is_unclear else [gettext("The cause is still there.")]
         if left and not outcome.is_restored and any(each not in outcome.damage for each in known):
             # The learner has undone something that the fault did, and that may have been its cause.
@@ -126,9 +122,6 @@ class Review:
 
     def _judge(self, line: Line, effect: Effect) -> Iterator[tuple[str, str]]:
         """Yield a change's marks with their sentences. A plain note has "" for its mark."""
-        if not self.investigation.marks_net_effects:
-            yield from self._judge_effect(effect)
-            return
         for first, second in self._reversals:
             if line in (first, second):
                 assert first.effect and second.effect
@@ -140,7 +133,7 @@ class Review:
             found = [progress, *(each for each in found if each[0] != REPAIR)]
         if _fails_less(effect) and not any(mark in (REPAIR, RELIEF) for mark, _ in found):
             yield RELIEF, _describe_relief()
-        yield from (("" if mark == NO_HELP else mark, sentence) for mark, sentence in found)
+        yield from found
 
     def _judge_reversed(self, effect: Effect, reversal: Effect) -> Iterator[tuple[str, str]]:
         """Only what customers felt counts, and the damage that outlasted the reversal."""
@@ -217,7 +210,7 @@ def _describe_side_step(effect: Effect) -> tuple[str, str]:
     if _fails_less(effect):
         return RELIEF, _describe_relief()
     if effect.after.is_restored:
-        return NO_HELP, gettext("The alert was going to end without this.")
+        return "", gettext("The alert was going to end without this.")
     if effect.after.is_fixed:
-        return NO_HELP, gettext("The cause was already gone, and the alert continued.")
-    return NO_HELP, gettext("This didn’t remove the cause.")
+        return "", gettext("The cause was already gone, and the alert continued.")
+    return "", gettext("This didn’t remove the cause.")

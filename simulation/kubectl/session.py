@@ -315,8 +315,8 @@ class TaskBaseline(Record):
     is_network_healthy: bool = msgspec.field(name="is_network_sound")
     traffic: dict[str, int | None]
     """Requests per second by route, or None if a route's rate isn't constant."""
-    compares_behavior: bool = False
-    """Whether the grader looks for every kind of damage. Attempts without it only have to keep their routes."""
+    unused: bool = msgspec.field(default=False, name="compares_behavior")
+    """Stored checkpoints have this field, so it stays until STATE changes."""
 
 
 class SessionsState(State):

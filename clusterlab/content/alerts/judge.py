@@ -1,13 +1,12 @@
 """Judges a repair on a copy of the learner's lab: is service restored, and is anything left broken?"""
 
-from collections.abc import Iterable
 from functools import lru_cache
 
 from django.utils.translation import gettext, override
 
 from clusterlab.content import limits
 from clusterlab.content.alerts.schema import Case
-from clusterlab.content.tasks.damage.comparison import Comparison, exempt_all_but, read_scenario
+from clusterlab.content.tasks.damage.comparison import Comparison, read_scenario
 from clusterlab.content.tasks.damage.findings import SENTENCES, WRONG_APP, Damage
 from clusterlab.content.tasks.damage.recreation import list_stale_pods, replace_pods
 from clusterlab.content.tasks.damage.survey import Survey
@@ -25,9 +24,6 @@ RECOVERS_WITHIN: Duration = 6 * MINUTE
 """It outlasts the longest back-off of a pod that was just fixed."""
 RELAPSE_LASTS: Duration = 5 * SECOND
 """A shorter blip, as a pod is replaced, isn't a relapse."""
-EARLIER_KINDS = "data deleted route replicas add-on protection worker control-plane taint opened granted revoked autoscaler namespace"
-EARLIER_RULES = [*exempt_all_but(*EARLIER_KINDS.split()), "deleted Pod"]
-"""The exemptions for an investigation that began before every kind of damage counted."""
 
 
 class Outcome(Record):
@@ -51,14 +47,12 @@ class Outcome(Record):
         return not self.is_restored and any(WRONG_APP in each.params for each in self.damage)
 
 
-def judge(
-    case: Case, opening: Snapshot, final: Snapshot, exemptions: Iterable[str] = ()
-) -> Outcome:
+def judge(case: Case, opening: Snapshot, final: Snapshot) -> Outcome:
     """Let a copy of the final lab run on, and compare it with the healthy cluster that the opening began as."""
     sandbox = open_sandbox(final, {})
     lab = sandbox.lab
     # The alert's own routes count for Restored.
-    exempt = [*case.routes, *case.may_break, *exemptions]
+    exempt = [*case.routes, *case.may_break]
     baseline = read_scenario(opening.genesis)
     comparison = Comparison(baseline, sandbox, exempt, case.holds)
     sandbox.settle()

@@ -30,9 +30,7 @@ def note_opening(lab: Lab) -> None:
     traffic = {
         name: None if each.load_pattern or each.keep_alive else each.rps for name, each in routes
     }
-    lab.sessions.state.baseline = TaskBaseline(
-        machines, _is_network_sound(world), traffic, compares_behavior=True
-    )
+    lab.sessions.state.baseline = TaskBaseline(machines, _is_network_sound(world), traffic)
 
 
 def find_opening(task: Task, lab: Lab) -> TaskBaseline | None:

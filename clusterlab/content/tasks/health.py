@@ -15,7 +15,6 @@ from clusterlab.content.tasks.app_states import (
 from clusterlab.content.tasks.damage.comparison import (
     Baseline,
     Comparison,
-    exempt_all_but,
     read_scenario,
 )
 from clusterlab.content.tasks.damage.findings import Damage
@@ -66,11 +65,7 @@ def find_trouble(task: Task, lab: Lab, start: Snapshot) -> Damage | None:
     opened = start.thaw()
     if deaf := _find_deaf_app(opened.world, lab.world, apps):
         return _report(deaf)
-    if opening.compares_behavior:
-        return next(iter(find_damage(task, opened, lab)), None)
-    exemptions = [*list_exemptions(task), *exempt_all_but("route")]
-    comparison = Comparison(Baseline(opened.world), Runner(lab), exemptions, 0)
-    return next(iter(comparison.find_damage(lab.now)), None)
+    return next(iter(find_damage(task, opened, lab)), None)
 
 
 def find_damage(task: Task, opened: Lab, lab: Lab) -> list[Damage]:

@@ -117,7 +117,6 @@ def test_each_mark_agrees_with_the_labs_history(seed):
         before, after = (
             future_of(case, labs[line.key], line.commands[-1], each) for each in (line.commands, ())
         )
-        assert "no-help" not in marks, where
         if line in reversed_lines:
             continue
         if before < after:
@@ -214,13 +213,12 @@ def test_a_change_is_marked_for_what_lasted_or_what_customers_felt(alert, cause,
     assert list_marks(alert, cause, lines) == list(marks)
 
 
-def test_a_run_keeps_the_marks_that_it_began_with():
+def test_a_finished_run_keeps_its_verdicts_when_the_rules_get_stricter():
     learner = Responder(link_to("cant-pay", "selector-typo"))
-    facts = learner.investigation.facts
-    del facts["marks_net_effects"]
-    Investigation.objects.update(facts=facts)
-    cordon = ["kubectl cordon worker-1", "kubectl uncordon worker-1"]
+    learner.enter(*learner.investigation.case.repair, "kubectl cordon worker-1").review()
+    judged = learner.investigation.judged
+    assert judged["outcome"]["damage"]
+    judged["outcome"]["damage"] = []
+    Investigation.objects.update(judged=judged)
 
-    review = learner.enter("kubectl label service web mine=yes", *cordon).review()
-
-    assert [each["marks"] for each in review["lines"]] == [["no-help"], ["harm"], ["repair"]]
+    assert Review(learner.investigation).verdicts["intact"]

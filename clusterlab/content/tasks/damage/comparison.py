@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from clusterlab.content import limits
 from clusterlab.content.tasks.damage import access, apps, cluster, data, network, routes
 from clusterlab.content.tasks.damage.exposure import compare_exposure
-from clusterlab.content.tasks.damage.findings import SENTENCES, WRONG_APP, Damage, is_exempt
+from clusterlab.content.tasks.damage.findings import WRONG_APP, Damage, is_exempt
 from clusterlab.content.tasks.damage.leaks import find_leaks
 from clusterlab.content.tasks.damage.privileges import compare_privileges
 from clusterlab.content.tasks.damage.recreation import find_refused_apps, replace_pods
@@ -128,8 +128,3 @@ class Comparison:
             if not self._is_exempt(each):
                 kept.setdefault((each.key, *([subject] if subject else each.params.values())), each)
         return list(kept.values())
-
-
-def exempt_all_but(*keys: str) -> list[str]:
-    """Return the exemptions that leave only some kinds of damage."""
-    return [each for each in SENTENCES if each not in keys]

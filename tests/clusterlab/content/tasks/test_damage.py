@@ -4,9 +4,8 @@ import json
 from functools import cache
 
 import pytest
-from msgspec.structs import replace
 
-from clusterlab.content.alerts.judge import EARLIER_RULES, Outcome, judge
+from clusterlab.content.alerts.judge import Outcome
 from clusterlab.content.alerts.proof import Trial
 from clusterlab.content.alerts.registry import load_case
 from clusterlab.content.lessons.registry import COURSE_DIR
@@ -233,14 +232,6 @@ def test_room_that_the_fault_took_away_does_not_count_against_a_rewrite():
     assert list(trial_of("stuck-release/untolerated-taint").try_changes()) == []
 
 
-@pytest.mark.slow
-def test_an_earlier_investigation_keeps_its_rules():
-    trial = trial_of("stuck-release/full-quota")
-    _, final = trial.run(["kubectl delete pod report"])
-
-    assert judge(trial.case, trial.opened, final, EARLIER_RULES) == WON
-
-
 WORKERS_ONLY = [{"key": "node-role.kubernetes.io/control-plane", "operator": "DoesNotExist"}]
 TERMS = "template/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms"
 
@@ -378,14 +369,3 @@ def test_rows_that_a_volume_had_have_to_survive():
     assert find_damage(task, start.thaw(), sandbox.lab) == [
         Damage("erased", {"claim": "data-db-0"})
     ]
-
-
-@pytest.mark.slow
-def test_an_earlier_attempt_only_has_to_keep_its_routes():
-    task, start = task_of("19")
-    lab = start.thaw()
-    state = lab.sessions.state
-    state.baseline = replace(state.baseline, compares_behavior=False)
-    lines = [SOLVE, "kubectl scale deploy db --replicas=2"]
-
-    assert list_findings(task, Snapshot.take_uncompressed(lab), lines) == []
