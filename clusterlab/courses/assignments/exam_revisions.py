@@ -11,10 +11,3 @@ def find_task(exam: Assignment, name: str, seed: int) -> Task | None:
     if pinned is None and (files := registry.published_files(name)):
         pinned, _ = exam.pinned_tasks.get_or_create(name=name, defaults={"files": files})
     return registry.load_files(name, pinned.files, seed) if pinned else None
-
-
-def update(exam: Assignment) -> None:
-    """Give the students who haven't started yet the latest revisions."""
-    for pinned in exam.pinned_tasks.all():
-        pinned.files = registry.published_files(pinned.name) or pinned.files
-        pinned.save(update_fields=("files",))

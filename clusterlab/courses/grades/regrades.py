@@ -5,9 +5,8 @@ import logging
 from django.db import transaction
 from django.db.models import Min, QuerySet
 
-from clusterlab.authoring import regrading
+from clusterlab.authoring import registry, regrading
 from clusterlab.courses import change_log
-from clusterlab.courses.assignments import exam_revisions
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import Assignment, Staff, Submission
 from clusterlab.jobs.kinds import job
@@ -21,7 +20,10 @@ log = logging.getLogger(__name__)
 @transaction.atomic
 def start(staff: Staff, assignment: Assignment) -> bool:
     """Queue the assignment's work behind new grades, and return whether it has any."""
-    exam_revisions.update(assignment)
+    # The students who haven't started an exam yet get the corrected tasks too.
+    for pinned in assignment.pinned_tasks.all():
+        pinned.files = registry.published_files(pinned.name) or pinned.files
+        pinned.save(update_fields=("files",))
     pks = list(_list_work(assignment).values_list("pk", flat=True))
     for pk in pks:
         regrade_task.enqueue(pk, staff.pk, priority=2)
