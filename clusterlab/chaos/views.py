@@ -14,6 +14,7 @@ from clusterlab.accounts.rate_limits import TOO_MANY, admit_lab, try_consume, tr
 from clusterlab.chaos import jobs, limits, storage
 from clusterlab.kubeapi.views import error
 from clusterlab.labs.links import get_link_or_404
+from clusterlab.labs.masked_responses import masks_secrets
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.practice.check_limit import may_run_chaos_test
 from clusterlab.runtime.labs import recordings
@@ -28,6 +29,7 @@ ACCEPTED, NO_CONTENT = 202, 204
 
 @never_cache
 @require_http_methods(["GET", "POST", "DELETE"])
+@masks_secrets
 def chaos_test(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Return a lab's tests. POST starts one, and DELETE cancels it. `seen` is the version that the page has."""
     link = get_link_or_404(request, lab_id)
@@ -70,6 +72,7 @@ def describe(test: storage.ChaosTest | None) -> Json | None:
 
 @never_cache
 @require_safe
+@masks_secrets
 def recording(request: HttpRequest, lab_id: str, id: str, number: int) -> HttpResponse:
     """Return what happened during a failure, or 202 while a worker records it."""
     test = storage.load(get_link_or_404(request, lab_id).lab_id).find(id)

@@ -243,6 +243,8 @@ class LabConsumer(SequentialConsumer):
         if self.has_hung_up:
             return
         self.last_sent_at = clock.monotonic()
+        if message.masked and self.role == Link.VIEWER:
+            message = message.masked
         if self.is_protected:
             message = without_causes(message)
         if self.epoch >= 0:

@@ -40,6 +40,7 @@ class Delta(msgspec.Struct, gc=False):
     base: int
     seq: int
     text: str
+    masked: str | None = None
 
 
 class LabFeed:
@@ -66,7 +67,8 @@ class LabFeed:
         if message["epoch"] != self.epoch or message["base"] != self.seq:
             self.deltas.clear()
             self.snapshot = None
-        self.deltas.append(Delta(message["base"], message["seq"], message["text"]))
+        masked = message.get("masked", {}).get("text")
+        self.deltas.append(Delta(message["base"], message["seq"], message["text"], masked))
         self.epoch, self.seq = message["epoch"], message["seq"]
         self.merged.clear()
         return True
@@ -110,20 +112,12 @@ class LabFeed:
     def _merge(self, missed: list[Delta], seq: int) -> OutgoingMessage | None:
         if not missed or missed[0].base != seq:
             return None
-        if len(missed) == 1:
-            return OutgoingMessage(type="websocket.send", text=missed[0].text)
-        delta: list[list[Any]] = []
-        messages: list[Any] = []
-        fields: dict[str, Any] = {}
-        for each in missed:
-            frame = msgspec.json.decode(each.text)
-            delta = merge(delta, frame["d"])
-            messages += frame["messages"]
-            # Fields that are only sent when they change, such as the pace, keep their latest value.
-            fields |= frame
-        merged = text_message({**fields, "base": seq, "d": delta, "messages": messages})
+        merged = _merge_texts([each.text for each in missed], seq)
+        if any(each.masked for each in missed):
+            merged.masked = _merge_texts([each.masked or each.text for each in missed], seq)
         # If the merged delta is too large to send, fall back to a snapshot, which is compressed.
-        return merged if len(merged.raw) <= runtime_limits.FRAME_BYTES_MAX else None
+        is_small = len(merged.raw) <= runtime_limits.FRAME_BYTES_MAX
+        return merged if is_small or len(missed) == 1 else None
 
     def snapshot_messages(self) -> list[OutgoingMessage]:
         """Return the snapshot and delta that bring a new socket up to date, or [] if they aren't cached."""
@@ -134,6 +128,21 @@ class LabFeed:
             return [outgoing]
         rest = self.since(self.epoch, seq)
         return [] if rest is None else [outgoing, rest]
+
+
+def _merge_texts(texts: list[str], base: int) -> OutgoingMessage:
+    if len(texts) == 1:
+        return OutgoingMessage(type="websocket.send", text=texts[0])
+    delta: list[list[Any]] = []
+    messages: list[Any] = []
+    fields: dict[str, Any] = {}
+    for text in texts:
+        frame = msgspec.json.decode(text)
+        delta = merge(delta, frame["d"])
+        messages += frame["messages"]
+        # Fields that are only sent when they change, such as the pace, keep their latest value.
+        fields |= frame
+    return text_message({**fields, "base": base, "d": delta, "messages": messages})
 
 
 class Socket(LinkedSocket, Protocol):
@@ -378,7 +387,10 @@ class Hub:
 def _to_outgoing(message: dict[str, Any]) -> OutgoingMessage:
     """Convert a channel-layer message to an outgoing WebSocket message."""
     content = "bytes" if "bytes" in message else "text"
-    return OutgoingMessage({"type": "websocket.send", content: message[content]})
+    outgoing = OutgoingMessage({"type": "websocket.send", content: message[content]})
+    if "masked" in message:
+        outgoing.masked = _to_outgoing(message["masked"])
+    return outgoing
 
 
 _hubs: dict[Any, Hub] = {}

@@ -102,7 +102,7 @@ def _convert(message: dict[str, Any], role: str, actor: str, socket: str) -> Mes
     if not isinstance(id, str) or len(id) > limits.ID_LENGTH_MAX:
         raise Refused("message-malformed")
     if "ask" in message:
-        return Message("query", id, actor, socket, message)
+        return Message("query", id, actor, socket, message, is_viewer=role == Link.VIEWER)
     if "do" in message or "pace" in message:
         if role not in MAY_COMMAND:
             raise Refused("only-looking")

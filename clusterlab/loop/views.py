@@ -14,6 +14,7 @@ from clusterlab.classroom.live import lab_control
 from clusterlab.classroom.views.present import may_rewrite_history
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.links import get_link_or_404
+from clusterlab.labs.masked_responses import masks_secrets
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.loop import jobs, limits
 from clusterlab.loop.results import refuse
@@ -50,6 +51,7 @@ class Move(msgspec.Struct):
 
 @never_cache
 @require_POST
+@masks_secrets
 def why(request: HttpRequest, lab_id: str) -> HttpResponse:
     """Return the steps that led to a caption's subject. There are none if it has no story."""
     link = get_link_or_404(request, lab_id)

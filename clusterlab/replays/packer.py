@@ -17,8 +17,8 @@ from django.utils.translation import gettext, override
 from clusterlab.content.sheets.cues import localize
 from clusterlab.labs.translations import build_catalog
 from clusterlab.replays.limits import REPLAY_COMMANDS_MAX
-from clusterlab.replays.masking import Masker
-from clusterlab.replays.secret_values import find_entries
+from clusterlab.replays.masking import ChapterMasker
+from clusterlab.runtime.masking.secret_values import find_entries
 from simulation.replay import limits
 from simulation.replay.format import Replay
 from simulation.replay.recorder import ReplayRecorder, TooLong
@@ -66,7 +66,7 @@ def finish(
     translators = {language: partial(_translate, language) for language, _ in settings.LANGUAGES}
     add_stories(chapters, recorder.actions, translators)
     lines = (line for each in chapters for _, line in each.commands)
-    masker = Masker(find_entries(recorder.secrets, meter, lines), keys, chapters, meter)
+    masker = ChapterMasker(find_entries(recorder.secrets, meter, lines), keys, chapters, meter)
     for chapter in chapters:
         masker.mask_chapter(chapter)
     return compress(Replay(chapters, is_partial))

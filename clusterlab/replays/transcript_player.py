@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterator
 
 from clusterlab.content.sheets.journal_lines import command_lines, typed_line
-from clusterlab.replays.secret_values import find_entries
 from clusterlab.replays.transcript import Segment, Step, Transcript
 from clusterlab.runtime.labs.forks import ONE_ACTION
 from clusterlab.runtime.labs.history import open_updated
+from clusterlab.runtime.masking.secret_values import find_entries
 from clusterlab.runtime.messaging.status_reports import ROUTINE_PATH
 from clusterlab.runtime.mirror.secret_masking import API_KEY, mask_command
 from clusterlab.runtime.models import JournalEntry

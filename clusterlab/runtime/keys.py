@@ -121,6 +121,11 @@ def recording(name: str) -> str:
     return f"{_OURS}recording:{name}"
 
 
+def lab_mask(lab: str) -> str:
+    """The secret values to hide from those who may only watch a lab."""
+    return f"{_OURS}mask:{lab}"
+
+
 def lab_time(lab: str) -> str:
     """The latest lab time that viewers have seen."""
     return f"{_OURS}reached:{lab}"

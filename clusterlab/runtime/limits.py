@@ -25,6 +25,11 @@ WORK_S = 60.0
 WATCHDOG_WAITS_S = 1.0
 """How long the watchdog waits for Redis, and for a host to print its stacks and exit."""
 
+MASK_WORK_MAX = 1_000_000
+"""The work of masking one message's Secrets. A host does it between other labs' turns."""
+MASK_CHARACTERS_MAX = 200_000
+"""The length of the secret values that a lab remembers. Beyond it, the lab keeps only those that it still has."""
+
 FORGET_S = 3_600
 """How long unused keys stay in Redis."""
 

@@ -9,6 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
+from clusterlab.labs.masked_responses import masks_secrets
 from clusterlab.runtime.labs.forks import present_time
 from clusterlab.runtime.labs.history import LEAD
 from clusterlab.runtime.models import Link
@@ -18,6 +19,7 @@ from simulation.trace.diagram import COMPONENTS
 
 @never_cache
 @require_safe
+@masks_secrets
 def trace(request: HttpRequest, lab_id: str, entry: int, at: int) -> HttpResponse:
     """Return the trace of a line in the story, or 202 while a worker replays it. `without` stops a component."""
     link, without = Link.find(lab_id, request.GET.get("k", "")), request.GET.get("without", "")

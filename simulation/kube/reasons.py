@@ -319,6 +319,8 @@ WEB: dict[str, str] = {
     "homework-no-diagnosis": "This task is graded homework, so use kubectl and curl to find the cause",
     "homework-terminal-only": "In this homework, use the terminal or the editor to change the cluster",
     "only-looking": "This link is view-only",
+    "viewer-plain-commands": "This lab has Secrets, so a view-only link can only run simple commands, such as kubectl get pods",
+    "too-many-secrets": "This lab has too many Secrets to hide, so a view-only link can’t show this",
     "only-owner": "Only the lab’s owner can do that",
     "database-away": "ClusterLab can’t save right now; your request will run as soon as saving works again",
     "out-of-reach": "The lab is unreachable right now; try again in a moment",

@@ -1,4 +1,4 @@
-"""Secret log: collects Secret values to mask in a replay, including values from failed commands."""
+"""Secret log: collects Secret values to mask, including values from failed commands."""
 
 import base64
 import re
@@ -51,6 +51,13 @@ class SecretLog:
             self.add_texts(text for _, text in files.items() - self._files.items())
             self._files = dict(files)
             self._add_sources(files)
+
+    def clear(self) -> None:
+        """Forget the values and texts so far, for a reader that has taken them."""
+        for each in (self.entries, self.patches, self.texts):
+            each.clear()
+        self.releases.clear()
+        self.characters = 0
 
     def add_texts(self, texts: Iterable[str]) -> None:
         """Keep the texts that mention a Secret."""

@@ -9,6 +9,7 @@ and they never retry writes.
 import logging
 from collections import deque
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from typing import Any, TypeVar
@@ -20,11 +21,13 @@ from clusterlab import clock
 from clusterlab.runtime import jobs, limits, pacer
 from clusterlab.runtime.failover import crashes
 from clusterlab.runtime.host.playback import Playback
+from clusterlab.runtime.masking.lab_secrets import LabSecrets
 from clusterlab.runtime.messaging.api_dates import next_offset, shift_dates
 from clusterlab.runtime.messaging.api_protocol import Envelope, encode_reply, too_many_requests
 from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.messaging.publisher import EncodedMessage
 from clusterlab.runtime.token_bucket import TokenBucket, TokenBuckets
+from simulation.kernel.meter import TooMuchWork
 from simulation.kube.api.rest.messages import ApiRequest, ApiResponse
 from simulation.kube.api.rest.status import error_response
 from simulation.kube.store.writes import Refused
@@ -47,6 +50,9 @@ FAST = (
 NO_DATABASE = (
     "ClusterLab's database is unavailable or its disk is full, so this change may not have been "
     "saved. Try again in a moment, and tell the server's administrator if it keeps happening."
+)
+UNMASKABLE = Refused(
+    403, "Forbidden", "this kubeconfig is view-only, and the response could reveal a Secret"
 )
 BUG = Refused(500, "InternalError", "ClusterLab couldn't handle this request. This is a bug.")
 
@@ -73,8 +79,8 @@ class Call:
 class ApiQueue:
     """The unanswered requests to one lab, and the rate limits that protect its neighbors."""
 
-    def __init__(self, lab: Playback, bans: crashes.Bans) -> None:
-        self._lab, self._bans = lab, bans
+    def __init__(self, lab: Playback, bans: crashes.Bans, secrets: LabSecrets) -> None:
+        self._lab, self._bans, self._secrets = lab, bans, secrets
         self._new: deque[Call] = deque()
         self._streams: deque[Call] = deque()
         self._writes: dict[str, Call] = {}
@@ -284,6 +290,17 @@ class ApiQueue:
         self._offset_s = next_offset(self._offset_s, lead_s)
         return self._offset_s
 
+    def _mask(self, request: ApiRequest, response: ApiResponse) -> ApiResponse:
+        mask = self._secrets.current_mask()
+        # A log that is cut off could end in the middle of a value.
+        if not (mask.entries and request.param("limitBytes")):
+            with suppress(TooMuchWork):
+                return replace(response, body=mask.mask_body(response.body))
+        return error_response(UNMASKABLE)
+
     def _reply(self, call: Call, response: ApiResponse) -> None:
+        # Only a view-only key's requests arrive read-only.
+        if call.request.read_only:
+            response = self._mask(call.request, response)
         response = replace(response, offset_s=self._update_offset())
         self._replies.append(encode_reply(call.process, call.id, response))

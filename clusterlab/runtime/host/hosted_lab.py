@@ -17,6 +17,8 @@ from clusterlab.runtime.host.frames import FrameStream
 from clusterlab.runtime.host.line_queue import LineQueue
 from clusterlab.runtime.host.playback import Playback
 from clusterlab.runtime.labs import lookback
+from clusterlab.runtime.masking.lab_secrets import LabSecrets, load_mask
+from clusterlab.runtime.masking.viewer_lines import check_viewer_query
 from clusterlab.runtime.messaging import api_protocol
 from clusterlab.runtime.messaging.mailbox import Message, build_refusal, refuse_message
 from clusterlab.runtime.messaging.status_reports import Reporter
@@ -88,8 +90,9 @@ class HostedLab(Playback):
         """Whether the journal has an entry that this lab hasn't applied. A stale lab must be replayed."""
         self.slow_answer: SlowAnswer | None = None
         self.bans = crashes.Bans(row.id)
+        self.secrets = LabSecrets(self.universe, load_mask(row.id))
         # Hosts run without the garbage collector, so a reference cycle would leak the lab.
-        self.api = ApiQueue(weakref.proxy(self), self.bans)
+        self.api = ApiQueue(weakref.proxy(self), self.bans, self.secrets)
         self.typed, self.reporter = LineQueue(), Reporter(row.id)
         self.reads = ReadLog()
 
@@ -110,6 +113,7 @@ class HostedLab(Playback):
         self.seq = seq
         self.stream.follow(self.universe)
         self.watching.follow(self.universe)
+        self.secrets.follow(self.universe)
         self.snapshot_requested = True
         self.is_stale = False
 
@@ -236,6 +240,8 @@ class HostedLab(Playback):
         return {"t": "answer", "id": message.id, "body": body}
 
     def _ask_engine(self, message: Message) -> Any:
+        if message.is_viewer and self.secrets.current_mask().entries:
+            check_viewer_query(message.body)
         body = queries.answer(self.universe, message.body)
         if message.body.get("ask") == "why":
             actors.label_actors(body["chain"], self.id, message.actor)

@@ -304,7 +304,9 @@ class LabManager:
                 row.links.filter(role=Link.EXAMINEE).exists
             )
             hosted = HostedLab(row, restored, pacer.load_pace(row.pace), is_exam)
-            snapshot = publisher.encode_message(lab, hosted.snapshot())
+            snapshot = publisher.encode_message(
+                lab, hosted.snapshot(), hosted.secrets.current_mask()
+            )
         except OUTAGE_ERRORS:
             try:
                 self.storage.do(partial(ownership.release_lab, lab, self.name, row.epoch))

@@ -200,7 +200,8 @@ class Host(LabManager):
         try:
             outgoing = self._serve_one(hosted, rows, numbers)
             replies = hosted.api.take_replies()
-            self.out += [*replies, *(publisher.encode_message(*each) for each in outgoing)]
+            mask = hosted.secrets.current_mask()
+            self.out += [*replies, *(publisher.encode_message(*each, mask) for each in outgoing)]
             if outgoing or replies:
                 self.reached[hosted.id] = hosted.universe.now
         except Exception as problem:
@@ -223,6 +224,7 @@ class Host(LabManager):
         status_reports.save_reports([each.reporter for each in served if each.should_report(now_s)])
         for hosted in served:
             hosted.typed.publish_echoes()
+            hosted.secrets.save(hosted.id)
         self._store(served)
 
     def _journal(self, rows: list[archive.PendingEntry]) -> dict[str, int] | None:

@@ -30,6 +30,8 @@ from clusterlab.runtime import keys, limits, models
 from clusterlab.runtime.jobs import Job
 from clusterlab.runtime.labs import history
 from clusterlab.runtime.labs.forks import find_ancestor_at
+from clusterlab.runtime.masking.lab_mask import LabMask
+from clusterlab.runtime.masking.lab_secrets import LabSecrets
 from clusterlab.runtime.messaging import mailbox, publisher
 from clusterlab.runtime.storage import archive
 from simulation.kernel.reasons import Reason, Refused
@@ -180,9 +182,9 @@ def _serve_requests(lab: str, deadline: float) -> None:
                 for socket, _, each in matching
             ])  # fmt: skip
             return
-        client = keys.connection()
+        client, mask = keys.connection(), reply.mask if isinstance(reply, Moment) else None
         publisher.publish([
-            publisher.encode_message(lab, {**reply, "id": each.id, "socket": socket})
+            publisher.encode_message(lab, {**reply, "id": each.id, "socket": socket}, mask)
             for socket, raw, each in matching
             if client.eval(_REMOVE_REQUEST, 1, keys.lookback_requests(lab), socket, raw)
         ])  # fmt: skip
@@ -270,11 +272,20 @@ def _journal(lab: str, seq: int, until: Instant) -> Iterator[models.JournalEntry
         seq = page[-1].seq
 
 
-def _build_frame(universe: Lab, navigation: Navigation | None) -> dict[str, Any]:
+class Moment(dict[str, Any]):
+    """A past frame, with the mask for the Secrets that the lab had then."""
+
+    mask: LabMask
+
+
+def _build_frame(universe: Lab, navigation: Navigation | None) -> Moment:
     folder = FrameFolder(universe)
     folder.subscribe(TOPICS)
-    moment = {"t": "moment", "at": universe.now, "state": folder.snapshot()}
-    return moment | {"page": describe_navigation(universe, navigation)} if navigation else moment
+    moment = Moment(t="moment", at=universe.now, state=folder.snapshot())
+    if navigation:
+        moment["page"] = describe_navigation(universe, navigation)
+    moment.mask = LabSecrets(universe).current_mask()
+    return moment
 
 
 class Start(NamedTuple):

@@ -21,6 +21,8 @@ class Message(msgspec.Struct):
     socket: str = ""
     """The socket that the answer goes to; empty means all viewers."""
     body: dict[str, Any] = {}
+    is_viewer: bool = False
+    """Whether a query comes from someone who may only watch."""
     sent_at: float | None = None
     """The Unix time at which a command entered the inbox."""
 

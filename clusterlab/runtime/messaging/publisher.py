@@ -2,15 +2,17 @@
 
 import zlib
 from functools import cache
-from typing import Any
+from typing import Any, Protocol
 
 import msgspec
 from channels.layers import get_channel_layer
 
 from clusterlab.runtime import keys, limits
+from simulation.kernel.meter import TooMuchWork
 
 LARGE = ("snapshot", "moment", "answer")
 """Message types that can be large enough to compress: full frames, histories and kubectl output."""
+FRAMES = ("snapshot", "moment", "delta")
 
 EncodedMessage = tuple[str, bytes]
 """A Redis channel and the payload to publish on it."""
@@ -18,25 +20,56 @@ EncodedMessage = tuple[str, bytes]
 _JSON = msgspec.json.Encoder()
 
 
+class Mask(Protocol):
+    """Hides a lab's Secrets (masking/lab_mask.py)."""
+
+    def mask_json(self, encoded: bytes, is_frame: bool = False) -> Any:
+        """Return a JSON document with its values masked, or None if it has none."""
+
+
 @cache
 def _layer() -> Any:
     return get_channel_layer()
 
 
-def encode_message(lab: str, content: dict[str, Any]) -> EncodedMessage:
-    """Encode a message to a lab's viewers; content["t"] is its kind."""
+def encode_message(lab: str, content: dict[str, Any], mask: Mask | None = None) -> EncodedMessage:
+    """Encode a message to a lab's viewers; content["t"] is its kind.
+
+    If the message shows a Secret, it carries a second version, "masked", for those who may only watch.
+    """
     text = _JSON.encode(content)
-    message: dict[str, Any] = {"type": "lab.told", "lab": lab}
-    if content["t"] in LARGE and len(text) > limits.PICTURE_TEXT_BYTES_MAX:
-        payload = message["bytes"] = zlib.compress(text, 1)
-    else:
-        payload, message["text"] = text, text.decode()
-    if len(payload) > limits.FRAME_BYTES_MAX:
-        return encode_message(lab, _replace_oversized(content, len(payload)))
+    payloads = [_pack(content["t"], text)]
+    if mask and (masked := _apply(mask, content, text)):
+        payloads.append(_pack(content["t"], _JSON.encode(masked)))
+    if (size := max(size for _, size in payloads)) > limits.FRAME_BYTES_MAX:
+        return encode_message(lab, _replace_oversized(content, size))
+    message: dict[str, Any] = {"type": "lab.told", "lab": lab, **payloads[0][0]}
+    if len(payloads) > 1:
+        message["masked"] = payloads[1][0]
     for name in ("t", "seq", "base", "epoch", "socket"):
         if name in content:
             message[name] = content[name]
     return keys.group_channel(lab), _layer().serialize(message)
+
+
+def _pack(kind: str, text: bytes) -> tuple[dict[str, Any], int]:
+    """Return the field that carries a message, and its size."""
+    if kind in LARGE and len(text) > limits.PICTURE_TEXT_BYTES_MAX:
+        compressed = zlib.compress(text, 1)
+        return {"bytes": compressed}, len(compressed)
+    return {"text": text.decode()}, len(text)
+
+
+def _apply(mask: Mask, content: dict[str, Any], text: bytes) -> dict[str, Any] | None:
+    """Return a message's masked version, or None if it needs none. One that can't be masked is withheld."""
+    try:
+        masked = mask.mask_json(text, is_frame=content["t"] in FRAMES)
+    except TooMuchWork:
+        reason = {"key": "too-many-secrets", "params": {}}
+        if content["t"] == "delta":
+            return content | {"d": [], "messages": []}
+        masked = {"t": "refused" if "id" in content else "trouble", "reason": reason}
+    return masked and masked | {name: content[name] for name in ("id", "socket") if name in content}
 
 
 def _replace_oversized(content: dict[str, Any], size: int) -> dict[str, Any]:

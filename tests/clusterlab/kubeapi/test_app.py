@@ -1,6 +1,7 @@
 """The ASGI application under /k/, in front of a host that runs in this process."""
 
 import asyncio
+import base64
 import json
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime
@@ -22,6 +23,7 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.messaging import mailbox
+from clusterlab.runtime.mirror.secret_masking import MASK
 from clusterlab.runtime.models import JournalEntry, Lab, Link
 from simulation.kube.limits import OBJECT_BYTES_MAX
 from tests.support.server.fake_clock import FakeClock
@@ -159,6 +161,29 @@ async def test_dates_follow_the_real_clock_after_the_lab_has_run_ahead(site: Sit
     assert is_recent((await posted.json())["lastTimestamp"])
     stored = site.host.labs[site.lab].universe.world.store.get("ConfigMap", "default/a")
     assert stored.data == {"startTime": now}
+
+
+async def test_a_view_only_key_gets_secrets_masked_but_still_in_base64(site: Site) -> None:
+    viewer = await Link.objects.aget(lab=site.lab, role=Link.VIEWER)
+    prefix, secrets = (
+        await sync_to_async(site.new_key)(viewer),
+        "/api/v1/namespaces/default/secrets",
+    )
+    secret = {
+        **CONFIG_MAP,
+        "kind": "Secret",
+        "stringData": {"password": "Tr0ub4dor-3", "pin": "12"},
+    }
+    assert (await site.send("POST", secrets, secret)).code == 201
+
+    own = await (await site.send("GET", f"{secrets}/a")).json()
+    one = await (await site.send("GET", f"{secrets}/a", prefix=prefix)).json()
+    listed = await (await site.send("GET", f"{secrets}?labelSelector=test", prefix=prefix)).json()
+    event = await (await site.send("GET", f"{secrets}?watch=true", prefix=prefix)).json()
+
+    assert base64.b64decode(own["data"]["password"]) == b"Tr0ub4dor-3"
+    for each in (one, listed["items"][0], event["object"]):
+        assert {base64.b64decode(value).decode() for value in each["data"].values()} == {MASK}
 
 
 async def test_a_view_only_key_reads_but_cannot_write_or_exec(site: Site) -> None:

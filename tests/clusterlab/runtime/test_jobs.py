@@ -62,7 +62,7 @@ class Rig:
 def rig(monkeypatch: pytest.MonkeyPatch) -> Iterator[Rig]:
     rig, encoded, submit = Rig(), publisher.encode_message, engine.Lab.submit
 
-    def record(lab: str, content: dict[str, Any]) -> publisher.EncodedMessage:
+    def record(lab: str, content: dict[str, Any], *_: object) -> publisher.EncodedMessage:
         rig.sent.append({**content, "lab": lab})
         return encoded(lab, content)
 

@@ -47,7 +47,7 @@ def record_replies(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str, str]
     """Return what viewers are told from now on: kind, id, socket."""
     replies: list[tuple[str, str, str]] = []
 
-    def encoded(lab: str, content: dict[str, Any]) -> tuple[str, bytes]:
+    def encoded(lab: str, content: dict[str, Any], *_: object) -> tuple[str, bytes]:
         replies.append((content["t"], content["id"], content["socket"]))
         return keys.group_channel(lab), b""
 
