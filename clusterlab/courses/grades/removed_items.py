@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Mapping
 
 from clusterlab.authoring.registry import is_authored
 from clusterlab.content.alerts.as_task import name_task
-from clusterlab.content.alerts.registry import list_alerts
+from clusterlab.content.alerts.registry import alert_folders
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks.registry import task_names
 from clusterlab.courses.models import LESSONS, Assignment
@@ -18,7 +18,7 @@ def find_removed(assignments: Iterable[Assignment]) -> dict[int, set[str]]:
         if each.kind == LESSONS:
             removed[each.pk] = set(each.items) - all_lessons().keys()
             continue
-        tasks = tasks or task_names() | {name_task(alert.name) for alert in list_alerts()}
+        tasks = tasks or task_names() | {name_task(folder.name) for folder in alert_folders()}
         removed[each.pk] = {
             name for name in each.items if name not in tasks and not is_authored(name)
         }
