@@ -375,11 +375,11 @@ class HostedLab(Playback):
     # --- saving
 
     def should_save(self, now_s: float) -> bool:
-        """Return whether any of the lab's state is due to be saved."""
+        """Return whether the lab's pace, lines or checkpoint are due to be saved."""
         if now_s < self.store_at:
             return False
         has_news = self.pace_changed or bool(self.reads.unsaved)
-        return has_news or self.is_checkpoint_due() or now_s >= self.save_time_at
+        return has_news or self.is_checkpoint_due()
 
     def is_checkpoint_due(self) -> bool:
         """Return whether a replay would take longer than both `REPLAY_S` and writing a checkpoint."""
