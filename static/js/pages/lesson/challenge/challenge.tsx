@@ -91,7 +91,8 @@ function Solution({ player }: { player: Player }): VNode | null {
   );
 }
 
-const needsNewVariant = ({ passed, outcome }: Challenge) => passed && ["solution", "helped", "signed-out"].includes(outcome);
+const needsNewVariant = ({ passed, outcome }: Challenge) =>
+  passed && ["solution", "helped", "signed-out"].includes(outcome);
 
 const newVariantButton = (player: Player) => (
   <Button onClick={() => player.act("variant")}>{t("Try a new variant")}</Button>
