@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from clusterlab.content.figures.catalog import mistyped_options, shown_by, topics_of
 from clusterlab.content.figures.figure import app_names, machine_names, service_names
+from clusterlab.content.files import LESSON_FILE
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.registry import all_lessons, editions
 from clusterlab.content.lessons.schema import APPS, Step, Structure, View
@@ -49,12 +50,12 @@ class PictureCheck:
         for text in mistyped_options(lesson.structure.view_of(step).figures, _objects(tables)):
             place = ("steps", lesson.structure.steps.index(step), "figures")
             self._report(
-                lesson.file, lesson.lines.get(place) or lesson.lines.get(("figures",), 1), text
+                LESSON_FILE, lesson.lines.get(place) or lesson.lines.get(("figures",), 1), text
             )
         for name in highlights(step, phase, stop):
             if name not in shown:
                 text = f'{where} does not show "{name}", which the step points at. Add it to the picture.'
-                self._report(lesson.file, line, text)
+                self._report(LESSON_FILE, line, text)
         hidden = _objects(tables) - {name.rpartition("/")[2] for name in shown}
         for language in lesson.languages:
             section = lesson.words[language].steps[step.id].parts.get(phase, Section(0))
@@ -80,7 +81,7 @@ class PictureCheck:
             text = f'There is no picture at "{about}". {suggest_name(about, known)}'
             place = [each.id for each in lesson.structure.steps].index(step.id)
             line = lesson.lines[("steps", place, phase, "about")]
-            self._report(lesson.file, line, text)
+            self._report(LESSON_FILE, line, text)
 
     def _report(self, file: str, line: int, text: str) -> None:
         problem = Problem(f"{self.lesson.folder.name}/{file}", line, text)
