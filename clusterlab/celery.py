@@ -48,7 +48,7 @@ app.autodiscover_tasks(
         "clusterlab.runtime.storage.retention",
         "clusterlab.loop.jobs",
         "clusterlab.loop.survival",
-        "clusterlab.loop.week_pages",
+        "clusterlab.series.pages",
         "clusterlab.trace.jobs",
     ],
     related_name=None,

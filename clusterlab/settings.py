@@ -182,6 +182,7 @@ INSTALLED_APPS = [
     "clusterlab.chaos",
     "clusterlab.classroom",
     "clusterlab.on_call",
+    "clusterlab.series",
     "clusterlab.authoring",
     "clusterlab.courses",
     "clusterlab.lti",

@@ -8,7 +8,6 @@ from clusterlab.classroom.views import kubeconfigs
 from clusterlab.editor import uploads
 from clusterlab.editor import views as editor
 from clusterlab.exam_rules import (
-    CLOSED,
     CLOSED_GET,
     CLOSED_POST,
     IN_VIEW,
@@ -23,7 +22,7 @@ from clusterlab.labs import views
 from clusterlab.labs.first_frame import first_frame
 from clusterlab.lessons.pages import stills
 from clusterlab.lessons.views import lessons, preview, project_download, review
-from clusterlab.loop import survival, week_pages
+from clusterlab.loop import survival
 from clusterlab.loop import views as loop
 from clusterlab.manual.views import manual
 from clusterlab.monitoring.status_page import site_status
@@ -67,10 +66,6 @@ urlpatterns = [
     TRACE.path("lab/<str:lab_id>/why", loop.why, name="why"),
     TRACE.path("lab/<str:lab_id>/rematch", loop.rematch, name="rematch"),
     IN_VIEW.path("tasks/attempts/<str:id>/<int:number>/play", survival.play, name="attempt-play"),
-    CLOSED.path("week", week_pages.week, name="week"),
-    CLOSED.path("week/shop", week_pages.shop, name="week-shop"),
-    CLOSED.path("week/shop.yaml", week_pages.download, name="week-download"),
-    CLOSED.path("week/frame", week_pages.frame, name="week-frame"),
     CLOSED_POST.path("lab/<str:lab_id>/what-if", chaos.what_if, name="what-if"),
     LESSON.path("lab/<str:lab_id>/shop.zip", project_download.download, name="project-download"),
     KUBECONFIG.path(
@@ -91,6 +86,7 @@ urlpatterns = [
     path("", include("clusterlab.replays.urls")),
     path("", include("clusterlab.practice.urls")),
     path("", include("clusterlab.on_call.urls")),
+    path("", include("clusterlab.series.urls")),
     path("", include("clusterlab.classroom.urls")),
     path("", include("clusterlab.authoring.urls")),
     path("", include("clusterlab.courses.urls")),

@@ -6,11 +6,9 @@ from django.utils.translation import get_language, gettext
 
 from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of
 from clusterlab.content.tasks.schema import WEEK
-from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.content.variants import fill
 from clusterlab.content.week import dials
 from clusterlab.content.week.registry import find_day
-from clusterlab.content.week.shops import list_new_lines
 from clusterlab.loop.survival_verdict import (
     LOST,
     Verdict,
@@ -73,13 +71,16 @@ def describe_try(
         report |= _record(level, trial, is_protected, has_setup=not shown)
     if verdict[0] == WON:
         report["excuse"] = _excuse(level.trials, disaster)
-    if level.task.source == WEEK and verdict[0] == WON:
-        report["shop"] = shop = dials.describe_shop(level)
-        in_lab = level.survival.prepared[0].thaw().world.outside.files.get(SHOP_FILE, "")
-        report["saved"] = list_new_lines(in_lab, shop)
-    elif level.task.source == WEEK and verdict[0] == LOST and trial:
+    if level.task.source == WEEK and verdict[0] == LOST and trial:
         report["dial"] = dials.find_dial_to_blame(level, trial)
     return report
+
+
+def describe_result(level: LevelTry, disaster: Disaster) -> Json:
+    """Return a winning try's verdict and numbers, without a recording."""
+    verdict = judge_try(level, level.choose_trial(disaster), disaster, is_protected=False)
+    cost, excuse = cost_of(level.task.definition, level.grade), _excuse(level.trials, disaster)
+    return _describe(verdict, level.trials, None) | {"cost": cost, "excuse": excuse}
 
 
 def _describe(verdict: Verdict, trials: list[Trial], played: Trial | None) -> Json:

@@ -73,7 +73,7 @@ class Investigation(models.Model):
         """The cause with this run's details."""
         stored = tuple(self.variables.items())
         if self.night:
-            return build_night(self.night, self.shop, self.seed, stored)
+            return build_night(self.night, self.shop, self.alert, self.cause, self.seed, stored)
         return load_case(self.alert, self.cause, self.seed, stored)
 
     @property

@@ -8,7 +8,7 @@ from clusterlab.content.alerts.registry import CauseInfo, list_alerts
 from clusterlab.content.week.registry import all_days
 from clusterlab.on_call import closed_alerts
 from clusterlab.on_call.models import Investigation
-from clusterlab.practice import week_path
+from clusterlab.practice import series_hooks
 
 
 class Wish(NamedTuple):
@@ -25,7 +25,7 @@ def taught_lessons(person: Person | None) -> set[str]:
     """Return the names of the lessons that a person has finished, or whose day of the week they've won."""
     if person is None:
         return set()
-    won = week_path.list_wins(person)
+    won = series_hooks.series.list_won_days(person)
     finished = person.runs.exclude(done_at=None).values_list("lesson", flat=True)
     return {*finished, *(day.lesson for day in all_days() if day.task_name in won)}
 

@@ -6,6 +6,7 @@ from django.utils.translation import get_language
 
 from clusterlab.content.lessons import registry as lessons
 from clusterlab.content.week import registry as week
+from clusterlab.content.week.nights import find_setting
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.on_call import graded, labs, limits
 from clusterlab.on_call.models import Investigation, Line
@@ -43,13 +44,13 @@ def describe_alert(investigation: Investigation) -> Json:
 
 
 def _describe_night(investigation: Investigation) -> Json | None:
-    """Return the morning that a night can be skipped to."""
-    if (day := week.find_day(investigation.night)) is None:
+    """Return the day that a night follows, if it's one of the week's, and what can start it again."""
+    if not (name := investigation.night):
         return None
-    tomorrow, language = week.all_days()[day.number], get_language()
+    day = week.find_day(name)
     return {
-        "title": day.texts[language].title,
-        "tomorrow": {"name": tomorrow.name, "title": tomorrow.texts[language].title},
+        "title": day and day.texts[get_language()].title,
+        "after": name if find_setting(name) else "",
     }
 
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from clusterlab.exam_rules import CLOSED, ON_CALL
-from clusterlab.on_call import nights, views
+from clusterlab.on_call import views
 
 UNLESS_ON_EXAM = replace(ON_CALL, closes=views.is_outside_exam)
 
@@ -15,7 +15,5 @@ urlpatterns = [
     UNLESS_ON_EXAM.path(
         "on-call/runs/<str:id>/graph", views.route_graph, name="investigation-graph"
     ),
-    CLOSED.path("week/night", nights.start, name="week-night"),
-    CLOSED.path("tasks/jobs/night", nights.start_after_job, name="job-night"),
     CLOSED.path("on-call/<slug:alert>/<int:seed>", views.shared, name="shared-alert"),
 ]

@@ -6,11 +6,10 @@ from django.apps import AppConfig
 
 
 class PracticeConfig(AppConfig):
-    """Connects the week, the jobs and the encores to the choice of a next step."""
+    """Connects the encores to the choice of a next step."""
 
     name = "clusterlab.practice"
 
     def ready(self) -> None:
-        """Import the modules that receive signals."""
-        import_module("clusterlab.practice.week_overview")
-        import_module("clusterlab.practice.shop_jobs")
+        """Import the module that receives signals."""
+        import_module("clusterlab.practice.survival_path")

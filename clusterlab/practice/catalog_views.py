@@ -24,7 +24,7 @@ from clusterlab.practice import (
     coursework,
     history,
     limits,
-    shop_jobs,
+    series_hooks,
     survival_path,
     timing,
 )
@@ -52,7 +52,7 @@ def catalog(request: HttpRequest) -> HttpResponse:
     rows = [each for each in rows if level in ("", each["level"])]
     context |= {
         "survival": survival_path.list_levels(person),
-        "jobs": shop_jobs.list_jobs(person),
+        "jobs": series_hooks.series.list_jobs(person),
         "topic": topic,
         "level": level,
         "topics": {key: gettext(label) for key, label in topics.items()},

@@ -129,6 +129,8 @@ class AttemptTask(models.Model):
     """The cheapest passing grade among the tries on a survival level's stage. It counts without a finish."""
     won_shop = models.TextField(default="", db_default="")
     """The manifests of the latest try that won a day of the week."""
+    receipt = models.JSONField(null=True)
+    """That try's report in each language, its lab, and its own manifests. See series/receipts.py."""
     is_regraded = models.BooleanField(default=False, db_default=False)
     """A regrade has changed the checks since the attempt started."""
     points = models.IntegerField(null=True)

@@ -19,8 +19,7 @@ from clusterlab.content.tasks.registry import all_tasks, listed_tasks
 from clusterlab.content.tasks.schema import ALERT, AUTHORED, TOPICS, Task
 from clusterlab.disclosure import disclose
 from clusterlab.labs.threads import wait_for_writes
-from clusterlab.lessons.pages.next_steps import choose_next_step
-from clusterlab.practice import attempts, coursework, limits, shop_jobs, timing
+from clusterlab.practice import attempts, coursework, limits, series_hooks, timing
 from clusterlab.practice.catalog_views import attempt_title
 from clusterlab.practice.models import GRADED, NOT_GRADED, PRACTICE, Attempt, AttemptTask, SavedWork
 from clusterlab.practice.scores import PASS_PERCENT, Score, never_started, total_score
@@ -85,19 +84,11 @@ def _render_results(request: HttpRequest, attempt: Attempt) -> HttpResponse:
             if (group := [each for each in tasks if each.topic == key])
         },
         "cards": cards,
-        "job": _describe_job(attempt, tasks[0]),
+        "job": series_hooks.series.describe_ending(tasks[0]),
         "has_missed": any(each["can_retry"] for each in missed),
         "expanded": ([each for each in missed if each["commands"]] or missed or cards)[0]["number"],
     }
     return render(request, "practice/results.html", context)
-
-
-def _describe_job(attempt: Attempt, row: AttemptTask) -> dict[str, Any] | None:
-    """Return what follows a job that this attempt passed."""
-    if not row.won_shop or row.is_held or not row.task.job or attempt.mode != PRACTICE:
-        return None
-    night = shop_jobs.offer_night(attempt.person, row.name)
-    return {"name": row.name, "next": night or choose_next_step(attempt.person, get_language())}
 
 
 def _offer_solutions(person_id: int, tasks: list[AttemptTask], cards: list[dict[str, Any]]) -> None:

@@ -16,7 +16,7 @@ from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.level import cost_of, find_budget
 from clusterlab.content.tasks.schema import CPU, Task
 from clusterlab.lessons.pages.left_off import ENCORE, Activity, NextStep, find_activities
-from clusterlab.practice import attempts, history, week_path
+from clusterlab.practice import attempts, history, series_hooks
 from clusterlab.practice.models import PRACTICE, AttemptTask
 
 
@@ -27,7 +27,7 @@ def list_levels(person: Person | None) -> list[dict[str, Any]]:
     wins = history.winning_grades(person, [each.name for each in tasks]) if person else {}
     latest = _find_latest(person)
     # The first level is the same puzzle as Saturday.
-    first = int(week_path.latest_shop(person) is not None)
+    first = int(bool(series_hooks.series.list_won_days(person)))
     place = next((n for n, e in enumerate(tasks) if latest and e.name == latest.name), first)
     upcoming = next((each for each in tasks[place:] + tasks if each.name not in wins), None)
     return [
@@ -104,13 +104,13 @@ def describe_next_encore(person: Person | None, row: AttemptTask | None) -> Next
 
 
 @transaction.atomic
-def save_win(row: AttemptTask, grade: Grade, shop: str = "") -> None:
-    """Keep a passing try's manifests, and its grade unless an earlier try in the same attempt cost less."""
+def save_win(row: AttemptTask, grade: Grade) -> None:
+    """Keep a passing try's grade, unless an earlier try in the same attempt cost less."""
     this, definition = AttemptTask.objects.filter(pk=row.pk), row.task.definition
     stored = this.select_for_update().values_list("best_win", flat=True).first()
     wins = [msgspec.convert(stored, Grade), grade] if stored else [grade]
     best = min(wins, key=lambda each: cost_of(definition, each) or 0)
-    this.update(best_win=msgspec.to_builtins(best), won_shop=shop)
+    this.update(best_win=msgspec.to_builtins(best))
 
 
 def _costs(task: Task, wins: list[Grade]) -> dict[str, str]:

@@ -9,13 +9,14 @@ from django.dispatch import receiver
 
 from clusterlab import clock
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
+from clusterlab.content.tasks.schema import WEEK
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.jobs.worker import OUTAGES
 from clusterlab.labs.protocol import check_no_diagnosis
 from clusterlab.labs.views import check_graded
 from clusterlab.lessons import on_call_hooks
-from clusterlab.practice import coursework, snapshots
+from clusterlab.practice import coursework, series_hooks, snapshots
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
 from clusterlab.runtime.labs import forks, lifecycle
 from clusterlab.runtime.models import Lab, Link
@@ -61,7 +62,8 @@ def _open_lab(row: AttemptTask) -> tuple[Universe, Callable[[], None]]:
     """Return a task's lab, and a function to call once the task has its link."""
     if row.is_alert:
         return on_call_hooks.on_call.open_task_lab(row)
-    universe = open_fresh_lab(row.task)
+    is_day = row.task.source == WEEK
+    universe = series_hooks.series.open_day_lab(row) if is_day else open_fresh_lab(row.task)
     if row.attempt.mode == EXAM:
         universe.sessions.state.is_exam = True
     elif row.withheld.cause:

@@ -1,13 +1,11 @@
 """URLs for tasks and attempts."""
 
-from clusterlab.exam_rules import CLOSED, IN_VIEW, OPEN
-from clusterlab.practice import catalog_views, result_views, views, week_views, workspace_views
+from clusterlab.exam_rules import IN_VIEW, OPEN
+from clusterlab.practice import catalog_views, result_views, views, workspace_views
 from clusterlab.practice.exam_guard import RESULTS, TASK
 
 urlpatterns = [
     IN_VIEW.path("tasks/start", views.start, name="attempt-start"),
-    IN_VIEW.path("week/start", week_views.start, name="week-start"),
-    CLOSED.path("tasks/jobs/<str:name>/shop.yaml", views.download_shop, name="job-download"),
     OPEN.path("tasks/attempts/<str:id>", views.resume, name="attempt"),
     IN_VIEW.path("tasks/attempts/<str:id>/<int:number>/state", views.state, name="attempt-state"),
     IN_VIEW.path("tasks/attempts/<str:id>/<int:number>/act", views.act, name="attempt-act"),

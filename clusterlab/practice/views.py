@@ -11,8 +11,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
-from clusterlab.content.tasks.registry import is_listed
-from clusterlab.content.tasks.shop_file import SHOP_FILE
+from clusterlab.content.tasks.registry import find_job, is_listed
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.practice import (
@@ -21,7 +20,7 @@ from clusterlab.practice import (
     coursework,
     limits,
     selection,
-    shop_jobs,
+    series_hooks,
     task_labs,
 )
 from clusterlab.practice.actions import Refusal
@@ -44,13 +43,8 @@ def start(request: HttpRequest) -> HttpResponse:
             return redirect(f"{url}?from=practice")
         if limit_s and (running := attempts.running_attempt(person)):
             return redirect(attempts.resume_url(running))
-        wants_known = "known" in request.POST
-        if (
-            mode == PRACTICE
-            and not wants_known
-            and (row := shop_jobs.find_unfinished(person, chosen))
-        ):
-            return redirect("attempt", row.attempt_id)
+        if mode == PRACTICE and (job := find_job(chosen)) and is_listed(job):
+            return series_hooks.series.start_job(request, chosen)
         actions.require_room(request)
         found = (selection.pick_variant(name) for name in _task_names(request, person, mode))
         tasks = [each for each in found if each and is_listed(each)]
@@ -59,8 +53,6 @@ def start(request: HttpRequest) -> HttpResponse:
     except Refusal as refusal:
         return refusal_page(request, refusal)
     person, token = visitors.get_or_create_person(request)
-    if mode == PRACTICE:
-        tasks = [shop_jobs.carry_over(person, each, wants_known) for each in tasks]
     attempt = attempts.start_attempt(person, mode, tasks, limit_s)
     return visitors.set_person_cookie(redirect(attempts.resume_url(attempt)), token)
 
@@ -133,21 +125,6 @@ def reopen(request: HttpRequest, id: str, number: int) -> HttpResponse:
         visitors.record_owner(attempt.person, link)
     view = "" if row.topic == "cluster" else "&picture=apps"
     return redirect(f"/lab/{link.lab_id}?k={link.secret}{view}")
-
-
-@never_cache
-@require_safe
-def download_shop(request: HttpRequest, name: str) -> HttpResponse:
-    """Return the manifests that passed a job as a file."""
-    if not (shop := shop_jobs.list_wins(visitors.get_person(request)).get(name)):
-        raise Http404
-    return shop_download(shop)
-
-
-def shop_download(shop: str) -> HttpResponse:
-    """Return some manifests as shop.yaml."""
-    headers = {"Content-Disposition": f'attachment; filename="{SHOP_FILE}"'}
-    return HttpResponse(shop, content_type="application/yaml; charset=utf-8", headers=headers)
 
 
 def refusal_page(request: HttpRequest, refusal: Refusal) -> HttpResponse:

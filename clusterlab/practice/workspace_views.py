@@ -7,12 +7,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from clusterlab.content.tasks.check_text import describe_required
-from clusterlab.content.tasks.schema import WEEK
 from clusterlab.content.tasks.survival import rules_of
-from clusterlab.content.week.registry import find_day
 from clusterlab.lessons import on_call_hooks
-from clusterlab.practice import attempts, coursework, shop_jobs, week_path
-from clusterlab.practice.level_data import describe_day, describe_level
+from clusterlab.practice import attempts, coursework, series_hooks
+from clusterlab.practice.level_data import describe_level
 from clusterlab.practice.models import EXAM, PRACTICE
 from simulation.kernel.records import Json
 
@@ -46,7 +44,7 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
             "view": "nodes" if current.topic == "cluster" else "apps",
             "survival": task.definition.survival,
             "job": task.job,
-            "origin": shop_jobs.describe_origin(task),
+            "origin": "",
             "file": next(iter(task.definition.files), "") if opens_file else "",
             "has_chaos_test": attempt.mode == PRACTICE and rules_of(task.definition) is not None,
             "is_protected": bool(current.withheld.cause),
@@ -59,8 +57,5 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
         template, page["level"] = "level.html", describe_level(task, language)
         page["task"]["has_chaos_test"] = False
     context = {"mode": attempt.mode, "page": page, "assigned": assigned}
-    if day := find_day(task.name) if task.source == WEEK else None:
-        page["task"]["view"] = "nodes"
-        page["level"] |= describe_day(day, task, attempt.person, language)
-        context |= {"days": week_path.list_days(attempt.person), "today": day.name}
+    series_hooks.series.extend_page(current, context)
     return render(request, f"practice/{template}", context)

@@ -55,6 +55,12 @@ def edit_documents(text: str, documents: Sequence[Any]) -> str:
     return comments + "---\n".join(map(format_document, wanted))
 
 
+def list_comments(text: str) -> list[str]:
+    """Return a text's comments, each from its # to the end of its line. Raise LoadError."""
+    text = as_yaml(text)
+    return list(_Editor(text).list_comments(0, len(text)))
+
+
 def format_document(value: Any) -> str:
     """Return a value as block YAML, with its keys in their own order."""
     return "".join(f"{line}\n" for line in _block_lines(value))

@@ -64,8 +64,9 @@ def test_the_first_two_days_and_the_last_on_a_korean_phone_without_typing(visit:
     read(visitor, "토전기 공사", "#receipt")
     expect(page.locator(".week-strip [data-won]")).to_have_count(2)
 
-    tap(visitor, "새벽 3시 장애 대응하기")
-    read(visitor, "손님은 여분 파드가 받고 있으니", "#alert")
+    page.reload()
+    read(visitor, re.compile(r"바꾸기 전\d\d,\d{3}지금0"), "#receipt")
+
     page.goto(visitor.submit("/week/start", day="friday"))
     read(visitor, "report", "#morning [data-yaml]")
     tap(visitor, "web", "#morning")
@@ -86,6 +87,8 @@ def test_the_first_two_days_and_the_last_on_a_korean_phone_without_typing(visit:
     expect(page.locator("#receipt li")).to_have_count(7)
     tap(visitor, "완성한 가게 보기")
     expect(page.locator("main")).to_contain_text("priorityClassName: low")
+    page.get_by_role("button", name="새벽 3시 장애 대응하기").click()
+    read(visitor, "결제가 하나도 안 돼요", "#alert")
 
 
 def test_a_day_by_keyboard_and_by_ear(visit: Visit):
@@ -147,7 +150,7 @@ def test_dragged_edited_and_typed_changes_all_reach_tomorrows_file(visit: Visit)
     tap(visitor, "Break it again")
     read(visitor, "team: shop", "#receipt")
 
-    tap(visitor, "Skip the night")
+    tap(visitor, "On to Monday")
     tap(visitor, "web", "#morning")
     tap(visitor, "Try to prevent it")
     tap(visitor, "Editor")

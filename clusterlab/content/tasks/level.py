@@ -28,6 +28,8 @@ class Disaster(Record):
     """The keys of the apps that fail in any trial."""
     losses: dict[str, int] = {}
     """The most requests that the untouched lab loses, by group of failures."""
+    worst_loss: int = 0
+    """The most that it loses in one trial, including those that no design could have saved."""
 
 
 def is_level(definition: Definition) -> bool:
@@ -125,8 +127,9 @@ class LevelTry:
             return Disaster()
         cells = (pair for each in trials for pair in each.result.cells.items())
         victims = sorted({key for key, cell in cells if cell.status == FAILED})
+        failure, most = worst.failure, max(each.lost + each.lost_to_cluster for each in trials)
         return Disaster(
-            worst.failure.id, worst.failure.group, worst.worst_affected[0].key, victims, losses
+            failure.id, failure.group, worst.worst_affected[0].key, victims, losses, most
         )
 
     def replay(self, trial: Trial) -> TrialPlayback:

@@ -240,6 +240,8 @@ class Task(Record):
     """The cause of an assigned alert."""
     job: int = 0
     """Its place among the second course's jobs, which are graded on shop.yaml alone."""
+    origin: str = ""
+    """Where the shop.yaml of a day or a job came from. See series/progress.py."""
 
     @property
     def points(self) -> int:

@@ -1,4 +1,4 @@
-"""What a try at a day leaves behind: the manifests to carry over, or the dial that made it lose."""
+"""Turns dials in a copy of a day's lab, to find the one that made a try lose."""
 
 from collections.abc import Iterator, Mapping
 
@@ -21,7 +21,7 @@ from simulation.rematch.trial import Trial
 from simulation.scenarios.runner import Snapshot, TooMuchWork
 
 
-def describe_shop(level: LevelTry) -> str:
+def _describe_shop(level: LevelTry) -> str:
     """Return the learner's file, with whatever they typed straight into the cluster. Raise TooMuchWork."""
     # A command that was still running when the try began has finished by the time it's tested.
     world = level.survival.prepared[0].thaw().world
@@ -50,7 +50,7 @@ def turn_dial(lab: Snapshot, piece: str, values: Mapping[str, Value], shop: str 
 
 def find_dial_to_blame(level: LevelTry, lost: Trial) -> tuple[str, list[str]] | None:
     """Return a piece and some apps, if that piece's known good setting survives the failure that was lost."""
-    shop = describe_shop(level)
+    shop = _describe_shop(level)
     suspects = list(_list_differences(shop, level.task.definition.survival, lost.failure.group))
     for piece, values in suspects[: limits.DIALS_TRIED_MAX]:
         other = LevelTry(

@@ -40,12 +40,6 @@ def load_week(folder: Path) -> Week:
     reader, shared = _read_yaml(folder, "week.yaml", Shared)
     texts = read_texts(folder, LANGUAGES, {}, reader.problems)
     days = [each.parent for each in sorted(folder.glob(f"*/{DAY_FILE}"))]
-    if days and has_file(days[-1], NIGHT_FILE):
-        text = (
-            "The last day can't have a night, because a night leads to the next morning. "
-            "Remove this file, or add a day after this one."
-        )
-        reader.problems.append(Problem(f"{days[-1].name}/{NIGHT_FILE}", 0, text))
     if reader.problems:
         raise InvalidContent(reader.problems)
     overlay = shared.lab.adds.removeprefix(lab_setup.LOCAL_FILE_PREFIX)

@@ -19,7 +19,7 @@ from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.shop_file import SHOP_FILE, SOLUTION_FILE
 from clusterlab.content.week import registry
 from clusterlab.content.week.loader import NIGHT_FILE
-from clusterlab.content.week.schema import Night
+from clusterlab.content.week.schema import Day, Night
 from clusterlab.transactions import unlocked
 from simulation.scenarios.runner import Snapshot
 
@@ -44,14 +44,8 @@ class Setting(NamedTuple):
 def find_setting(name: str) -> Setting | None:
     """Return the night that follows a day or a job, if one does."""
     if (day := registry.find_day(name)) and day.night:
-        week = registry.the_week()
-        load = {
-            url.removeprefix("http://"): int(rate.removesuffix("/s"))
-            for _, rate, url in map(str.split, week.shared.traffic)
-        }
         goals = {language: text.night for language, text in day.texts.items()}
-        shop = registry.known_shop(day.number)
-        return Setting(day.night, goals, shop, week.scenario, {"load": load}, has_orders=False)
+        return _set_in_week(day, day.night, goals)
     if (task := all_tasks().get(name)) and task.job:
         night = msgspec.yaml.decode(task.files[NIGHT_FILE], type=Night)
         goals = {language: text.night for language, text in task.texts.items()}
@@ -60,14 +54,37 @@ def find_setting(name: str) -> Setting | None:
     return None
 
 
+def _set_in_week(day: Day, night: Night, goals: dict[str, str]) -> Setting:
+    week = registry.the_week()
+    load = {
+        url.removeprefix("http://"): int(rate.removesuffix("/s"))
+        for _, rate, url in map(str.split, week.shared.traffic)
+    }
+    shop = registry.known_shop(day.number)
+    return Setting(night, goals, shop, week.scenario, {"load": load}, has_orders=False)
+
+
+def _set_former_night(name: str, case: Case) -> Setting:
+    """A stored night whose day no longer has one keeps its shop, and gets the rest from its alert."""
+    day = registry.find_day(name) or registry.all_days()[-1]
+    night = Night(case.alert, case.cause, [], [], case.suspects, case.commands)
+    return _set_in_week(day, night, {language: text.goal for language, text in case.texts.items()})
+
+
 @lru_cache(maxsize=limits.CACHED_CASES_MAX)
 @unlocked
-def build_night(name: str, shop: str, seed: int, stored: tuple[tuple[str, str], ...] = ()) -> Case:
+def build_night(
+    name: str,
+    shop: str,
+    alert: str,
+    cause: str,
+    seed: int,
+    stored: tuple[tuple[str, str], ...] = (),
+) -> Case:
     """Return a night. Without `shop`, it has the known good manifests, and its text says so."""
-    setting = find_setting(name)
-    assert setting is not None
+    case = load_case(alert, cause, seed, stored)
+    setting = find_setting(name) or _set_former_night(name, case)
     night, manifests = setting.night, shop or setting.known_shop
-    case = load_case(night.alert, night.cause, seed, stored)
     # The shop is part of the scenario, because the judge compares a repair with that.
     overlay = setting.overlay | {"manifests": manifests, "files": {SHOP_FILE: manifests}}
     texts = {}
@@ -93,8 +110,7 @@ def build_night(name: str, shop: str, seed: int, stored: tuple[tuple[str, str], 
 
 def find_mistake(name: str, case: Case, opening: Opening) -> str:
     """Return why a night wouldn't be true or fair in a shop, or "" if it would."""
-    setting = find_setting(name)
-    assert setting is not None
+    setting = find_setting(name) or _set_former_night(name, case)
     has_errors = any(samples[-1].error_percent for samples in opening.routes.values())
     if has_errors == setting.night.is_served:
         return "Customers get errors." if has_errors else "No customer gets an error."

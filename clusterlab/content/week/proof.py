@@ -49,8 +49,10 @@ def find_mistakes(day: Day, seed: int) -> Iterator[str]:
 
 def find_night_mistakes(name: str, seed: int, shop: str = "") -> Iterator[str]:
     """Describe what's wrong with the night after a day or a job, by default in the known good shop."""
-    if nights.find_setting(name):
-        trial = Trial(nights.build_night(name, shop, seed))
+    if setting := nights.find_setting(name):
+        trial = Trial(
+            nights.build_night(name, shop, setting.night.alert, setting.night.cause, seed)
+        )
         if mistake := nights.find_mistake(name, trial.case, trial.opening):
             yield f"At night: {mistake}"
 

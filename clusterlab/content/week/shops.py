@@ -3,7 +3,9 @@
 from difflib import SequenceMatcher
 
 from clusterlab.content.week.schema import Day, Move
-from simulation.lab.pieces.catalog import PIECES
+from simulation.formats.yaml_editor import read_documents
+from simulation.lab.pieces.catalog import PIECES, REPLICAS, read_dial
+from simulation.lab.pieces.manifests import Manifests, name_of
 from simulation.lab.pieces.query import edit_dial
 
 
@@ -16,6 +18,19 @@ def solve(day: Day, shop: str) -> str:
     """Return a shop with a day's intended pieces."""
     for move in day.file.solution:
         shop = edit_dial(shop, move.piece, move.apps, dial_of(move)).text
+    return shop
+
+
+def add_missing_pieces(day: Day, shop: str) -> str:
+    """Return a shop with those of a day's intended pieces that it lacks. The dials that it has stay where they are."""
+    for move in day.file.solution:
+        file, wanted = Manifests(read_documents(shop)), dial_of(move)
+        apps = filter(None, map(file.find_app, move.apps))
+        dials = {name_of(each): read_dial(file, move.piece, each) for each in apps}
+        # Every app has replicas, so it lacks that piece if it has too few.
+        too_few = range(int(wanted)) if move.piece == REPLICAS else ()
+        if lacking := [app for app, dial in dials.items() if dial is None or dial in too_few]:
+            shop = edit_dial(shop, move.piece, lacking, wanted).text
     return shop
 
 

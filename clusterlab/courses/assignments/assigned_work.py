@@ -25,11 +25,12 @@ from clusterlab.courses.models import (
     Student,
     Submission,
 )
-from clusterlab.practice import attempts, shop_jobs, timing
+from clusterlab.practice import attempts, timing
 from clusterlab.practice import models as practice
 from clusterlab.practice.actions import Refusal, require_capacity, require_no_exam
 from clusterlab.practice.models import Attempt
 from clusterlab.practice.scores import never_started
+from clusterlab.series import progress
 from simulation.kernel.units import ceil_div
 
 
@@ -103,7 +104,7 @@ def start(student: Student, assignment: Assignment, task: str = "") -> Attempt:
     if not tasks or any(map(is_authored, missing)):
         raise Refusal(gettext("This task is no longer available. Tell your instructor."))
     if not is_exam:
-        tasks = [shop_jobs.carry_over(student.person, each) for each in tasks]
+        tasks = [progress.start_from_shop(student.person, each) for each in tasks]
     else:
         # `start_attempt` then needs no heartbeat, which would call Redis during the transaction.
         timing.record_heartbeat()

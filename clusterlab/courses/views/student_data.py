@@ -19,8 +19,10 @@ from clusterlab.courses.models import AssignedAttempt, Assignment, Student
 from clusterlab.disclosure import disclose
 from clusterlab.lessons.pages.review import collect_notes
 from clusterlab.on_call.personal_data import export_investigations
-from clusterlab.practice import attempts, shop_jobs, week_path
+from clusterlab.practice import attempts
 from clusterlab.practice.models import EXAM, FAILED, PENDING, AttemptTask
+from clusterlab.series import progress
+from clusterlab.series.catalog import SHOP_JOBS, WEEK
 
 ROSTER_FIELDS = (
     "name",
@@ -104,9 +106,7 @@ def _collect(student: Student) -> dict[str, Any]:
         "notes": _notes(student),
         "on_call": _investigations(student),
         "week": _week(student),
-        "jobs": shop_jobs.list_wins(
-            None if attempts.running_exam(student.person) else student.person
-        ),
+        "jobs": _jobs(student),
         "first_tests": _first_tests(student),
         **{name: list(rows) for name, rows in lists.items()},
     }
@@ -125,10 +125,18 @@ def _investigations(student: Student) -> list[dict[str, Any]]:
 
 def _week(student: Student) -> list[dict[str, Any]]:
     """Return each attempt at a day, with the manifests that won it, unless an exam has closed the week."""
-    rows = week_path.list_rows(None if attempts.running_exam(student.person) else student.person)
+    rows = progress.list_rows(
+        None if attempts.running_exam(student.person) else student.person, WEEK
+    )
     return list(
         rows.values("commands", "won_shop", day=F("name"), started_at=F("attempt__started_at"))
     )
+
+
+def _jobs(student: Student) -> dict[str, str]:
+    """Return the manifests that last passed each job, unless an exam has closed them."""
+    person = None if attempts.running_exam(student.person) else student.person
+    return {e.name: e.won_shop for e in progress.list_rows(person, SHOP_JOBS) if progress.is_won(e)}
 
 
 def _first_tests(student: Student) -> list[dict[str, Any]]:

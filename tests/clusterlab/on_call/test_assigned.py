@@ -18,7 +18,9 @@ from clusterlab.courses.insights.mistakes import most_common
 from clusterlab.courses.models import FOR_GRADE, FOR_PRACTICE, LESSONS
 from clusterlab.on_call.models import Investigation
 from clusterlab.on_call.personal_data import export_investigations
-from clusterlab.practice import attempts, week_overview, week_path
+from clusterlab.practice import attempts
+from clusterlab.series.catalog import find_step
+from clusterlab.series.nights import offer_night
 from tests.support.server.assigned_alerts import (
     ALERT,
     REPAIR,
@@ -31,6 +33,7 @@ from tests.support.server.assignments import DAY_S, Examinee, Learner
 from tests.support.server.candidate import TASK
 from tests.support.server.courses import assign, enroll, new_course, staff_client
 from tests.support.server.on_call import Responder, link_to
+from tests.support.server.week import win_day
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 JSON = "application/json"
@@ -238,15 +241,15 @@ def test_practice_homework_has_every_hint_and_an_immediate_review(monkeypatch):
     assert not Investigation.objects.exists()
 
 
-def test_a_protected_alert_is_closed_in_on_call(clock, monkeypatch):
+def test_a_protected_alert_is_closed_in_on_call(clock):
     day = next(each for each in all_days() if each.night)
     course = new_course()
     enrolled, client = enroll(course)
     link = link_to(day.night.alert, day.night.cause)
     earlier = Responder(link, client)
     earlier.review()
-    monkeypatch.setattr(week_path, "find_won_shop", lambda *_: "shop")
-    assert week_overview.offer_night(enrolled.person, day)
+    win_day(client, day.name)
+    assert offer_night(enrolled.person, find_step(day.name))
 
     items = [f"alert:{day.night.alert}"]
     assign(course, items=items, due_in_days=1, purpose=FOR_GRADE, graded_since=dates.now())
@@ -254,8 +257,8 @@ def test_a_protected_alert_is_closed_in_on_call(clock, monkeypatch):
     for browser in (client, Client()):
         assert browser.post(link).status_code == 403
         assert browser.post("/on-call", {"alert": day.night.alert}).status_code == 403
-    assert client.post("/week/night", {"day": day.name}).status_code == 403
-    assert week_overview.offer_night(enrolled.person, day) is None
+    assert client.post("/night", {"after": day.name}).status_code == 403
+    assert offer_night(enrolled.person, find_step(day.name)) is None
     assert client.get(earlier.url).status_code == 403
     earlier.act("poll", 403)
     assert client.get("/on-call").context["recent"] == []

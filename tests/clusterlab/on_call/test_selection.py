@@ -8,10 +8,10 @@ from django.utils import timezone
 
 from clusterlab.accounts.models import Person
 from clusterlab.content.alerts.registry import cause_for, find_seed, list_alerts
-from clusterlab.content.week.registry import all_days
+from clusterlab.content.week.registry import all_days, build_task
 from clusterlab.on_call.excerpts import shorten
 from clusterlab.on_call.selection import Wish, has_new_cause, pick_cause
-from clusterlab.practice.week_path import start_day
+from clusterlab.practice.attempts import start_attempt
 
 pytestmark = pytest.mark.django_db
 CAUSES = {(alert.name, each.name): each for alert in list_alerts() for each in alert.causes}
@@ -69,7 +69,7 @@ def test_a_chosen_alert_only_has_an_untaught_cause_if_it_has_no_other():
 def test_winning_a_day_of_the_week_teaches_its_lessons_causes():
     person, day = Person.new()[0], all_days()[0]
     taught = {pair for pair, each in CAUSES.items() if each.lesson == day.lesson} - EASY
-    attempt = start_day(person, day, "")
+    attempt = start_attempt(person, "practice", [build_task(day)])
     assert taught and set(take(person, Wish(), 2 * len(EASY))) == EASY
 
     attempt.tasks.update(won_shop="kind: List")

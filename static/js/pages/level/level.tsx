@@ -32,7 +32,7 @@ import { appOf, Pieces } from "./pieces.ts";
 import { Receipt } from "./receipt.tsx";
 import { type Part, Show } from "./show.ts";
 import { Tray } from "./tray.tsx";
-import type { LevelData, Preview, Report, Stamp } from "./types.ts";
+import type { LevelData, Preview, Report, Win } from "./types.ts";
 
 type Picture = Narrator["picture"];
 
@@ -50,7 +50,7 @@ export class Level implements Narrator {
   /** The cluster can't be changed before its disaster has played. */
   @tracked accessor #phase: "morning" | "opening" | "building";
   @tracked accessor #show: Show | null = null;
-  @tracked accessor #win: { report: Report; stamps: Stamp[] } | null = null;
+  @tracked accessor #win: Win | null;
   /** The last result. Its numbers help with the next try. */
   @tracked accessor #latest: Report | null = null;
   /** The app that the learner expects to break, or "" for none. */
@@ -72,7 +72,8 @@ export class Level implements Narrator {
     this.loop = session.loop = new Loop(session);
     this.loop.rematch = this;
     this.pieces = new Pieces(task.is_protected || !task.file ? [] : data.pieces, task.file, session, attempt);
-    this.#phase = this.#hasCommands ? "building" : data.day && !unplugged ? "morning" : "opening";
+    this.#win = data.day?.receipt ?? null;
+    this.#phase = this.#hasCommands || this.#win ? "building" : data.day && !unplugged ? "morning" : "opening";
     // Someone who comes back to their work has seen the disaster, but their tries are still compared with it.
     this.#openingRequest = this.#fetchOpening(unplugged && data.day ? `${data.day.name}/${unplugged}` : "");
     if (this.#phase === "opening") this.#open();
@@ -97,7 +98,16 @@ export class Level implements Narrator {
     if (this.#phase === "morning")
       return <Morning day={data.day!} file={task.file} onGuess={(app) => this.#open(app)} />;
     if (this.#win)
-      return <Receipt data={data} title={task.title} file={task.file} opening={this.#opening} {...this.#win} />;
+      return (
+        <Receipt
+          data={data}
+          title={task.title}
+          file={task.file}
+          opening={this.#opening}
+          onReplay={() => (this.#win = null)}
+          {...this.#win}
+        />
+      );
     const about = data.day && pieces.open?.name === this.#todaysPiece ? data.day.piece : "";
     return (
       pieces.open && (
@@ -187,11 +197,7 @@ export class Level implements Narrator {
     if (this.#phase === "morning")
       return {
         ...still,
-        caption: caption(
-          "",
-          `${day!.title}: ${day!.subject}.`,
-          data.pieces.length > 1 ? t("The shop reopened from your {file}.", { file: this.task.file }) : "",
-        ),
+        caption: caption("", `${day!.title}: ${day!.subject}.`, this.task.origin),
         select: this.#picker(Object.keys(day!.apps), (app) => this.#open(app)),
       };
     if (this.#phase === "opening") return { ...still, caption: caption("", data.goal) };

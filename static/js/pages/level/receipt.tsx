@@ -19,18 +19,27 @@ interface Props {
   stamps: Stamp[];
   /** What the untouched shop did. */
   opening: Report | null;
+  onReplay(): void;
 }
 
-export function Receipt({ data: { day, budget, lesson }, title, file, report, stamps, opening }: Props): VNode {
+export function Receipt({
+  data: { day, budget, lesson },
+  title,
+  file,
+  report,
+  stamps,
+  opening,
+  onReplay,
+}: Props): VNode {
   const { cost, excuse, saved } = report;
   const worstOf = (result: Report | null) =>
     Math.max(
       0,
       ...(result?.trials ?? [])
-        .filter(({ kind }) => kind === opening?.disaster?.kind)
+        .filter(({ kind }) => kind === (day?.name ?? opening?.disaster?.kind))
         .map(({ lost, excused }) => lost + excused),
     );
-  const [before, after] = [worstOf(opening), worstOf(report)];
+  const [before, after] = [report.before ?? worstOf(opening), worstOf(report)];
   const bar = (name: string, lost: number) => (
     <div data-failed={lost > 0 || undefined}>
       <dt>{name}</dt>
@@ -44,14 +53,16 @@ export function Receipt({ data: { day, budget, lesson }, title, file, report, st
     <section id="receipt" class={`${cards.card} ${styles.receipt}`} aria-label={t("Receipt")} tabIndex={0}>
       <h2>{day ? [day.shop, day.title].filter(Boolean).join(" · ") : title}</h2>
       {day && <Owner line={day.thanks} />}
-      <div class={styles.losses} data-announce>
-        <h3>{t("Failed requests")}</h3>
-        <dl>
-          {bar(t("Before"), before)}
-          {bar(t("Now"), after)}
-        </dl>
-        {excuse && <small>{excuse}</small>}
-      </div>
+      {report.trials.length > 0 && (
+        <div class={styles.losses} data-announce>
+          <h3>{t("Failed requests")}</h3>
+          <dl>
+            {bar(t("Before"), before)}
+            {bar(t("Now"), after)}
+          </dl>
+          {excuse && <small>{excuse}</small>}
+        </div>
+      )}
       <div data-announce>
         <ul aria-label={t("Survived")} data-spoken={`${t("Survived")}: ${listed(stamps.map(({ name }) => name))}`}>
           {stamps.map(({ id, name }) => (
@@ -79,6 +90,11 @@ export function Receipt({ data: { day, budget, lesson }, title, file, report, st
             onClick={() => takeStep({ href: "/week", start: "/week/start", fields: { day: day.tomorrow!.name } })}
           >
             {t("Skip the night")}
+          </Button>
+        )}
+        {day && (
+          <Button look="plain" onClick={onReplay}>
+            {t("Keep building")}
           </Button>
         )}
         {lesson && <a href={`/lesson/${lesson}${day ? "?from=week" : ""}`}>{t("Go deeper in a lesson")}</a>}

@@ -1,4 +1,4 @@
-// What the server sends about a level or a day. See clusterlab/practice/level_data.py and clusterlab/loop/survival.py.
+// What the server sends about a level or a day. See practice/level_data.py, series/workspace.py and loop/survival.py.
 
 import type { NextStep } from "../../core/next-step.ts";
 import type { Losses, RecordedTrial } from "../../workspace/loop/trial.ts";
@@ -37,6 +37,8 @@ export interface Day {
   apps: Record<string, string>;
   /** What the owner wrote into the learner's file. */
   changes: Line[];
+  /** The latest win of this attempt. */
+  receipt: Win | null;
   /** The alert that comes before tomorrow, until the learner has taken it. */
   night: NextStep | null;
   tomorrow: { name: string; title: string; subject: string } | null;
@@ -73,6 +75,11 @@ export interface Stamp {
   isSurvived?: boolean;
 }
 
+export interface Win {
+  report: Report;
+  stamps: Stamp[];
+}
+
 /** The first part of a try. */
 export interface Preview extends RecordedTrial {
   trials: TrialResult[];
@@ -95,6 +102,8 @@ export interface Report extends Partial<RecordedTrial> {
   next_step?: NextStep | null;
   /** The requests that no design could have saved, and why. */
   excuse?: string;
+  /** The most requests that the untouched shop lost, in a stored receipt. Its lab may since have been replaced. */
+  before?: number;
   /** A won day's manifests, and the lines in them that the learner had only typed into the cluster. */
   shop?: string;
   saved?: Line[];

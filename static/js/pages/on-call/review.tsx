@@ -120,6 +120,8 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
       </p>
     </div>
   );
+  const again = { href: "", start: alert.night ? "/night" : shareUrl, fields: { after: alert.night?.after ?? "" } };
+  const retry = (alert.night ? alert.night.after : shareUrl) ? () => takeStep(again) : null;
   const wayBack = review.next_step?.kind === "alert" ? null : review.next_step;
   const footer = (
     <form class={styles.footer} method="post" action="/on-call">
@@ -131,11 +133,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
       <Button onClick={() => setReplay(replay === own ? shortest : own)}>
         {replay === own ? t("Shortest way") : t("Your way")}
       </Button>
-      {shareUrl && !alert.night && !Object.values(review.verdicts).every(Boolean) && (
-        <Button type="submit" formAction={shareUrl}>
-          {t("Try again")}
-        </Button>
-      )}
+      {retry && !Object.values(review.verdicts).every(Boolean) && <Button onClick={retry}>{t("Try again")}</Button>}
       {alert.assignment_url && (
         <Button look="filled" onClick={() => location.assign(alert.assignment_url!)}>
           {t("Back to the assignment")}

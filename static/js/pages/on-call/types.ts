@@ -7,8 +7,8 @@ import type { Exam } from "./exam-bar.tsx";
 export interface Alert {
   name: string;
   title: string;
-  /** Set for a night of the week. */
-  night: { title: string; tomorrow: { name: string; title: string } } | null;
+  /** Set for an alert in the learner's own shop. `after` is the day or the job that can start it again, or "". */
+  night: { after: string } | null;
   /** Set if a course assigned it. */
   assignment_url?: string;
   routes: string[];

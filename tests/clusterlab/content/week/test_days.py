@@ -62,11 +62,3 @@ def test_a_mistake_in_a_day_is_reported_with_its_file(tmp_path, file, old, new, 
 
     found = [each.file for each in invalid.value.problems if message in each.text]
     assert found == [f"1-saturday/{file}"]
-
-
-def test_the_last_day_cannot_have_a_night(tmp_path):
-    week = shutil.copytree(registry.WEEK_DIR, tmp_path / "week")
-    shutil.copytree(week / "2-sunday", week / "8-eighth")
-
-    with pytest.raises(InvalidContent, match=r"^8-eighth/night\.yaml: The last day can't have"):
-        load_week(week)

@@ -9,9 +9,11 @@ import pytest
 from clusterlab.content.tasks import survival
 from clusterlab.content.week import registry
 from clusterlab.loop import results
-from clusterlab.practice import task_labs
+from clusterlab.practice import actions, task_labs
 from clusterlab.practice.models import Attempt, AttemptTask
+from clusterlab.series.shop_text import read_objects
 from tests.support.server.candidate import Candidate, run_jobs
+from tests.support.server.week import OWN_LINE, win_day
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 PROBE = '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"tcpSocket":{"port":8080}}}]}}}}'
@@ -59,12 +61,93 @@ def test_a_typed_win_is_saved_to_the_file_and_outlives_its_lab():
     assert known.row.task.files["shop.yaml"] == registry.known_shop(1) != verdict["shop"]
 
 
-def test_an_unfinished_day_continues_and_a_won_one_starts_again():
-    won, _ = win_saturday()
+def test_a_won_day_reopens_with_its_receipt_in_either_language():
+    won, verdict = win_saturday()
 
-    again, twice = (Candidate(day="saturday", client=won.client) for _ in range(2))
+    again = Candidate(day="saturday", client=won.client)
+    english, korean = (
+        again.client.get(f"{again.url}/1", HTTP_ACCEPT_LANGUAGE=each).context["page"]["level"][
+            "day"
+        ]["receipt"]
+        for each in ("en", "ko")
+    )
 
-    assert won.id != again.id == twice.id
+    assert again.id == won.id
+    assert english["report"]["before"] > 10_000
+    assert all(english["report"][key] == verdict[key] for key in ("headline", "cost", "excuse"))
+    assert korean["report"]["headline"] != verdict["headline"]
+
+
+def test_a_win_with_a_file_that_doesnt_apply_keeps_the_line_as_a_comment():
+    saturday = Candidate(day="saturday").open()
+    saturday.save("shop.yaml", f"{registry.known_shop(0)}---\nTODO add a probe\n")
+    saturday.run("kubectl scale deployment pay --replicas=2")
+
+    verdict = play(saturday)[-1]
+
+    assert "# TODO add a probe" in [text for _, text in verdict["saved"]]
+    assert Candidate(day="sunday", client=saturday.client).open().state()["lab"]
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("---\n", "---\nTODO add a probe\n---\n"),
+        ("networking.k8s.io/v1\n", "networking.k8s.io/v1beta1\n"),
+        ("---\n", "---\napiVersion: v1\nkind: Pod\nmetadata: {name: mine}\n---\n"),
+    ],
+)
+def test_a_stored_win_that_doesnt_apply_still_opens_everywhere(client, old, new):
+    shop = win_day(client, "saturday").replace(old, new, 1)
+    AttemptTask.objects.update(won_shop=shop)
+
+    sunday = Candidate(day="sunday", client=client).open()
+    client.post("/week/frame")
+    run_jobs("tasks")
+
+    opened = sunday.row.work.start_snapshot.thaw().world.outside.files["shop.yaml"]
+    assert all(line in opened for line in shop.splitlines())
+    assert read_objects(opened) == read_objects(registry.known_shop(1))
+    assert client.post("/week/frame").status_code == 200
+    assert client.post("/week/shop").url.startswith("/lab/")
+
+
+def test_skipping_ahead_adds_the_missing_pieces_and_says_whose_shop_it_is(client):
+    def open_day(name):
+        day = Candidate(day=name, client=client)
+        return day.row.task.files["shop.yaml"], client.get(f"{day.url}/1").context["page"]
+
+    _, stock = open_day("wednesday")
+    win_day(client, "saturday")
+    shop, own = open_day("wednesday")
+    _, tuesday = open_day("tuesday")
+
+    assert "known good" in stock["task"]["origin"] and "skipped" in own["task"]["origin"]
+    assert shop == f"{OWN_LINE}\n{registry.known_shop(4)}"
+    assert [text.strip() for _, text in tuesday["level"]["day"]["changes"]] == [
+        "image: shop.local/new/web:2.0"
+    ]
+
+
+def test_a_day_that_started_from_the_known_good_shop_continues_from_every_entrance(client):
+    win_day(client, "saturday")
+
+    forms = {"shop": "known"}, {}, {"shop": "known"}
+
+    assert len({Candidate(day="sunday", client=client, **each).id for each in forms}) == 1
+
+
+def test_simultaneous_starts_make_one_attempt(client, monkeypatch):
+    win_day(client, "saturday")
+    require_room, others = actions.require_room, []
+
+    def start_in_another_tab(request):
+        monkeypatch.setattr(actions, "require_room", require_room)
+        others.append(Candidate(day="sunday", client=client).id)
+
+    monkeypatch.setattr(actions, "require_room", start_in_another_tab)
+
+    assert [Candidate(day="sunday", client=client).id] == others
 
 
 def test_a_try_can_play_before_any_earlier_day_has_run(monkeypatch):

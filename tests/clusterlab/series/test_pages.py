@@ -21,6 +21,7 @@ from simulation.lab.genesis import Genesis
 from simulation.scenarios.runner import Snapshot
 from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.classroom import an_instructor
+from tests.support.server.on_call import Responder
 from tests.support.server.week import OWN_LINE, win_day
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -39,6 +40,11 @@ def ending_label(client: Client, query: str = "") -> str:
 def finish_lesson(client: Client, name: str, **fields: str) -> None:
     client.post(f"/lesson/{name}/start", {"play": "1", **fields})
     Run.objects.filter(lesson=name).update(step="", phase="", done_at=timezone.now())
+
+
+def finish_week(client: Client) -> None:
+    win_day(client, "friday")
+    Responder("/night", client, after="friday").review()
 
 
 def placement(frame: dict) -> list[tuple[str, str]]:
@@ -60,6 +66,7 @@ def test_the_next_step_follows_the_week_to_its_end(client):
     assert next_label(client) == "Start the week"
 
     win_day(client, "saturday")
+    client.post("/week/start", {"day": "saturday"})
     assert next_label(client) == "Start Sunday"
 
     url = client.post("/week/start", {"day": "monday", "shop": "known"}).url
@@ -68,6 +75,9 @@ def test_the_next_step_follows_the_week_to_its_end(client):
     assert client.get(step.href).url == url
 
     win_day(client, "friday")
+    assert next_label(client) == "Take the 3 a.m. alert"
+
+    finish_week(client)
     assert next_label(client) == "Start encore 2"
 
 
@@ -79,7 +89,7 @@ def test_a_lesson_from_a_receipt_leads_back_to_the_week_and_then_to_the_course(c
     finish_lesson(client, LESSON, **{"from": "week"})
     assert ending_label(client) == next_label(client) == "Start Sunday"
 
-    win_day(client, "friday")
+    finish_week(client)
     assert client.get("/week/shop").context["step"].label == "Start lesson 2"
 
 
@@ -93,7 +103,7 @@ def test_a_lesson_that_was_begun_earlier_leads_back_to_the_week_too(client):
 
 def test_the_end_of_the_week_does_not_go_back_to_lesson_1_after_lesson_7(client):
     finish_lesson(client, LESSON, **{"from": "week"})
-    win_day(client, "friday")
+    finish_week(client)
 
     assert client.get("/week/shop").context["step"].label == "Start encore 2"
 

@@ -2,12 +2,15 @@
 
 import pytest
 from django.test import Client
+from django.utils import timezone
 
+from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.content.week.job_proof import build_other_shop
-from clusterlab.courses.models import FOR_GRADE
+from clusterlab.courses.models import FOR_GRADE, Assignment
 from clusterlab.lessons.pages.next_steps import choose_next_step
-from clusterlab.practice import selection
+from clusterlab.practice import grading, selection
+from clusterlab.series.shop_text import read_objects
 from tests.support.server.assignments import Learner
 from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.on_call import Responder
@@ -35,14 +38,15 @@ def test_a_pass_leads_to_a_night_in_that_shop_and_the_next_job_starts_from_it():
 
     assert learner.row.points == 8
     assert client.get(f"/tasks/jobs/{SHIP}/shop.yaml").text == mine
-    assert "/tasks/jobs/night" in client.get(f"{learner.url}/results").text
-    assert choose_next_step(learner.attempt.person, "en").fields == {"job": SHIP}
+    assert "/night" in client.get(f"{learner.url}/results").text
+    assert choose_next_step(learner.attempt.person, "en").fields == {"after": SHIP}
 
-    night = Responder("/tasks/jobs/night", client, job=SHIP)
+    night = Responder("/night", client, after=SHIP)
     assert "shop.local/pay" not in night.state()["routes"]
     assert "DB_PASSWORD_FILE" in night.execute("kubectl describe deployment web")["output"]
     review = night.enter("kubectl apply -f shop.yaml").review("Service/pay", "target-port")
     assert all(review["verdicts"].values())
+    assert client.get(night.url).context["page"]["alert"]["night"]["after"] == SHIP
 
     assert first_file(client) == mine
     assert first_file(client, known="on") == all_tasks()[SHIP].files["solution.yaml"]
@@ -53,7 +57,7 @@ def test_a_job_that_didnt_pass_leaves_no_shop_and_no_night():
 
     assert 0 < learner.row.points < 8
     assert learner.client.get(f"/tasks/jobs/{SHIP}/shop.yaml").status_code == 404
-    assert learner.client.post("/tasks/jobs/night", {"job": SHIP}).status_code == 409
+    assert learner.client.post("/night", {"after": SHIP}).status_code == 409
     assert first_file(learner.client) == all_tasks()[SHIP].files["solution.yaml"]
 
 
@@ -81,6 +85,43 @@ def test_an_assigned_job_starts_from_the_students_last_one():
 
     assert student.grade.points == 5
     assert student.start(EXPOSE).row.task.files["shop.yaml"] == mine
+
+
+def test_a_passed_job_stays_passed_while_a_later_grade_is_held():
+    mine, student = build_other_shop(1), Learner(items=[SHIP, EXPOSE], checks_max=3, **RULES)
+    first = student.start(SHIP).open()
+    first.save("shop.yaml", mine)
+    first.act("check")
+    run_jobs("tasks")
+
+    first.run("kubectl create configmap later")
+    grading.request_grade(first.row, is_awaited=False, is_held=True)
+    run_jobs("tasks")
+
+    assert first.row.is_held
+    assert student.start(EXPOSE).row.task.files["shop.yaml"] == mine
+
+
+def test_a_job_can_be_practiced_after_its_assignment_is_removed():
+    student = Learner(items=[SHIP])
+    assigned = student.start(SHIP)
+    Assignment.objects.update(deleted_at=timezone.now())
+
+    step = choose_next_step(assigned.attempt.person, "en")
+    practice = Candidate(client=student.client, task=SHIP)
+
+    assert assigned.id not in step.href
+    assert student.client.get(f"{practice.url}/1").status_code == 200
+
+
+def test_skipping_jobs_adds_their_solutions_to_the_learners_own_shop():
+    mine = f"# Mine\n{build_other_shop(1)}"
+    client = submit(Candidate(task=SHIP), mine).client
+
+    shop = Candidate(client=client, task=JOBS[3]).row.task.files["shop.yaml"]
+
+    assert shop.startswith("# Mine\n")
+    assert read_objects(shop) == read_objects(build_other_shop(3))
 
 
 def test_timed_practice_leaves_the_jobs_out():

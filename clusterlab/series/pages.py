@@ -14,57 +14,52 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.accounts.rate_limits import REFUSAL_FLAGS, admit_lab
 from clusterlab.content.lessons.registry import all_lessons, course_lessons
-from clusterlab.content.tasks.fresh_lab import open_fresh_lab
-from clusterlab.content.tasks.sandbox import SetupFailed
-from clusterlab.content.tasks.shop_file import merge_manifests
+from clusterlab.content.tasks.shop_file import SHOP_FILE, merge_manifests, with_shop
 from clusterlab.content.week import registry, shops
-from clusterlab.content.week.schema import Day
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE, Job
 from clusterlab.labs.first_frame import take_frame
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.loop import results
-from clusterlab.practice import week_overview, week_path
-from clusterlab.practice.views import shop_download
 from clusterlab.runtime.labs import forks, lifecycle
+from clusterlab.series import next_steps, progress, salvage
+from clusterlab.series.catalog import WEEK, Step, find_step
 from simulation.kernel.records import Json
 from simulation.lab.genesis import ENGINE
-from simulation.scenarios.runner import Snapshot, TooMuchWork
+from simulation.lab.lab import Lab
+from simulation.scenarios.runner import Snapshot
 
 
 @never_cache
 @require_safe
 def week(request: HttpRequest) -> HttpResponse:
     """List the seven days."""
-    person = visitors.get_person(request)
-    context = {"week": week_overview.describe_week(person), "step": week_overview.next_day(person)}
+    place = next_steps.Place(visitors.get_person(request), WEEK)
+    context = {"week": next_steps.describe_week(place), "step": next_steps.next_day(place)}
     return render(request, "practice/week.html", context)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def shop(request: HttpRequest) -> HttpResponse:
-    """Show the manifests of the learner's furthest win. A POST opens them in a free lab."""
+    """Show the learner's shop. A POST opens them in a free lab."""
     person = visitors.get_person(request)
-    won = week_path.latest_shop(person)
+    won = progress.find_shop(person, WEEK)
     if person is None or won is None:
         return redirect("week")
     if request.method != "POST":
         return _show_shop(request, won)
     if status := admit_lab(request, "lab", settings.LABS_PER_HOUR):
         return _show_shop(request, won, status, **{REFUSAL_FLAGS[status]: True})
-    try:
-        return redirect(_open_free_lab(person, *won))
-    except (SetupFailed, TooMuchWork):
-        return _show_shop(request, won, 409, cannot_open=True)
+    return redirect(_open_free_lab(person, *won))
 
 
 def _show_shop(
-    request: HttpRequest, won: tuple[Day, str], status: int = 200, **more: bool
+    request: HttpRequest, won: progress.Shop, status: int = 200, **more: bool
 ) -> HttpResponse:
     person = visitors.get_person(request)
     context = {
-        "week": week_overview.describe_week(person),
+        "week": next_steps.describe_week(next_steps.Place(person, WEEK)),
         "step": choose_next_step(person, get_language()),
         "first_lesson": next(iter(course_lessons())),
         "lessons": [
@@ -77,7 +72,7 @@ def _show_shop(
     return render(request, "practice/week_shop.html", context | more, status=status)
 
 
-def _mark_own_lines(day: Day, text: str) -> list[tuple[str, bool]]:
+def _mark_own_lines(day: Step, text: str) -> list[tuple[str, bool]]:
     """Return each line, and whether the learner wrote it rather than the owner."""
     owners = registry.known_shop(0)
     for each in registry.all_days()[: day.number]:
@@ -86,9 +81,13 @@ def _mark_own_lines(day: Day, text: str) -> list[tuple[str, bool]]:
     return [(line, number in own) for number, line in enumerate(text.splitlines(), 1)]
 
 
-def _open_free_lab(person: Person, day: Day, text: str) -> str:
-    """Return the new lab's address. The manifests have won a day, so their setup has fit in a sandbox's limit."""
-    universe = open_fresh_lab(registry.build_task(day, text))
+def _open_lab(day: Step, text: str) -> Lab:
+    return salvage.open_shop(with_shop(WEEK.build_task(day), text), WEEK.known_shop(day))
+
+
+def _open_free_lab(person: Person, day: Step, text: str) -> str:
+    """Return the new lab's address."""
+    universe = _open_lab(day, text)
     snapshot = Snapshot.take(universe)
     with transaction.atomic():
         link = lifecycle.create_links(forks.create_from_checkpoint(*snapshot, universe.now))
@@ -99,11 +98,18 @@ def _open_free_lab(person: Person, day: Day, text: str) -> str:
 
 @never_cache
 @require_safe
-def download(request: HttpRequest) -> HttpResponse:
-    """Return the manifests of the learner's furthest win as a file."""
-    if (won := week_path.latest_shop(visitors.get_person(request))) is None:
+def download(request: HttpRequest, name: str = "") -> HttpResponse:
+    """Return the week's shop as a file, or the shop as it was after the job with this name."""
+    person, step = visitors.get_person(request), find_step(name)
+    won = (
+        progress.find_shop(person, step.series, step.number)
+        if step
+        else progress.find_shop(person, WEEK)
+    )
+    if won is None or (name and won.step != step):
         raise Http404
-    return shop_download(won[1])
+    headers = {"Content-Disposition": f'attachment; filename="{SHOP_FILE}"'}
+    return HttpResponse(won.text, content_type="application/yaml; charset=utf-8", headers=headers)
 
 
 @never_cache
@@ -111,7 +117,7 @@ def download(request: HttpRequest) -> HttpResponse:
 def frame(request: HttpRequest) -> HttpResponse:
     """Return a frame of the learner's shop, or 202 while a worker takes it. Equal shops share one."""
     person = visitors.get_person(request)
-    won = week_path.latest_shop(person)
+    won = progress.find_shop(person, WEEK)
     if person is None or won is None:
         return results.refuse(gettext("You haven’t won a day yet."), 404)
     (day, text), owner = won, f"person-{person.pk}"
@@ -128,9 +134,8 @@ def draw_shop(name: str, day_name: str, text: str, language: str) -> None:
     """Publish a frame of a shop on a normal day."""
 
     def compute() -> Json:
-        day = registry.find_day(day_name)
+        day = find_step(day_name)
         assert day is not None
-        lab = open_fresh_lab(registry.build_task(day, text))
-        return take_frame(lab)
+        return take_frame(_open_lab(day, text))
 
     results.publish(name, language, compute)

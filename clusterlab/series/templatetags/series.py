@@ -1,0 +1,40 @@
+"""Template tags for the home page: the week, and the jobs in their course."""
+
+from typing import Any
+
+from django import template
+from django.http import HttpRequest
+from django.utils.translation import get_language
+
+from clusterlab.accounts import visitors
+from clusterlab.content.tasks import registry
+from clusterlab.labs.first_frame import load_frame
+from clusterlab.series import next_steps, progress
+from clusterlab.series.catalog import SHOP_JOBS, WEEK
+
+register = template.Library()
+
+
+@register.simple_tag
+def list_passed_jobs(request: HttpRequest) -> set[str]:
+    """Return the names of the jobs that the visitor has passed."""
+    return progress.list_won(visitors.get_person(request), SHOP_JOBS)
+
+
+@register.inclusion_tag("practice/job_card.html")
+def job_card(name: str, passed: set[str]) -> dict[str, Any]:
+    """Return the context for the card that ends a part of the second course."""
+    task = registry.find_job(name)
+    return {
+        "task": task,
+        "text": task and task.texts[get_language()],
+        "is_solved": name in passed,
+    }
+
+
+@register.simple_tag
+def describe_week(request: HttpRequest) -> dict[str, Any]:
+    """Return the visitor's week, and the worker that a newcomer's main button powers off."""
+    place = next_steps.Place(visitors.get_person(request), WEEK)
+    week = next_steps.describe_week(place)
+    return week | {"won": len(place.won), "weak_spot": load_frame().weak_spot}
