@@ -57,6 +57,7 @@ def _headings(questions: list[Fields]) -> list[str]:
         gettext("steps solved with the lesson’s solution"),
         gettext("steps solved by the instructor"),
         gettext("steps disrupted by the instructor"),
+        gettext("Opened a copy"),
         gettext("commands by the instructor"),
         gettext("faults from the instructor"),
         *(
@@ -94,6 +95,7 @@ def _cells(member: Fields) -> list[object]:
         member["solution"],
         member["helped"],
         member["disrupted"],
+        1 if member["has_copy"] else "",
         member["work"].instructor_commands,
         member["work"].faults,
         *(

@@ -346,6 +346,7 @@ def test_results_leave_out_the_command_count_that_a_browser_reports() -> None:
     page = hall.browser.get(f"/class/{hall.id}/results").text
 
     assert "Opened a copy" in page and "Didn’t open a copy" in page
+    assert [row["Opened a copy"] for row in table(hall).values()] == ["1", ""]
     assert [each for each in table(hall)["gold tern"] if "commands" in each] == [
         "commands by the instructor"
     ]
