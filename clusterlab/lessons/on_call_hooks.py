@@ -1,15 +1,12 @@
 """What lessons, attempts and classes need from On call. That app builds on them, so it registers itself here."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import Any, NamedTuple, Protocol
 
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
 
 from clusterlab.accounts.models import Person
-from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.texts import Text
-from simulation.lab.lab import Lab
 from simulation.scenarios.runner import Snapshot
 
 NO_DIAGNOSIS = ("", "")
@@ -48,15 +45,6 @@ class OnCall(Protocol):
 
     def list_closed(self, person: Person) -> set[str]:
         """Return the names of the alerts that graded work has closed to a person."""
-
-    def open_task_lab(self, row: Any) -> tuple[Lab, Callable[[], None]]:
-        """Return the lab of an attempt's alert, and a function to call once the task has its link."""
-
-    def show_task(self, request: HttpRequest, row: Any) -> HttpResponse:
-        """Show the page on which a student works on an attempt's alert."""
-
-    def grade_task(self, row: Any, start: Snapshot, final: Snapshot) -> Grade:
-        """Grade an attempt's alert."""
 
 
 on_call: OnCall

@@ -11,14 +11,14 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
 from clusterlab.content.tasks.level import Disaster, LevelTry
-from clusterlab.content.tasks.schema import WEEK
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import TRIES, Job
 from clusterlab.labs.client_json import decode_json
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.loop import limits, results
 from clusterlab.loop.survival_report import describe_opening, describe_progress, describe_try
-from clusterlab.practice import actions, attempts, series_hooks, snapshots, survival_path
+from clusterlab.practice import actions, attempts, snapshots, survival_path
+from clusterlab.practice.kinds import kind_of
 from clusterlab.practice.models import AttemptTask, SavedWork
 from clusterlab.practice.snapshots import Cutoff
 from simulation.kernel.reasons import Refused
@@ -162,8 +162,7 @@ def _play(
         report = describe_try(level, move.disaster, is_protected, shown=first)
         if level.grade.has_passed:
             survival_path.save_win(row, level.grade)
-            if row.task.source == WEEK:
-                report |= series_hooks.series.keep_win(row, level, move.disaster)
+            report |= kind_of(row).keep_win(row, level, move.disaster)
         moment = cutoff.seq + len(cutoff.waiting), cutoff.at
         person = row.attempt.person
         step = choose_next_step(person, get_language()) if level.grade.has_passed else None

@@ -1,9 +1,4 @@
-"""An assigned alert. It's a task in an attempt, which has its clock, its saved lab and its grade.
-
-The grade comes from the lab's journal and the stored answer. It never reads a Line, because the page reports those.
-"""
-
-from collections.abc import Callable
+"""The rules of an assigned alert: its hints, its answer and its review."""
 
 from django.dispatch import receiver
 from django.http import HttpRequest
@@ -11,12 +6,7 @@ from django.utils import timezone
 from django.utils.translation import gettext
 
 from clusterlab import clock
-from clusterlab.content.alerts.as_task import grade_verdicts
-from clusterlab.content.alerts.judge import judge
-from clusterlab.content.alerts.opening import open_case
-from clusterlab.content.tasks.grader import Grade
-from clusterlab.content.tasks.schema import ALERT_PREFIX
-from clusterlab.on_call import actions, labs
+from clusterlab.on_call import actions
 from clusterlab.on_call.models import Investigation
 from clusterlab.on_call.review import REPAIR_HINT
 from clusterlab.practice import actions as practice
@@ -25,48 +15,11 @@ from clusterlab.practice.actions import Refusal
 from clusterlab.practice.models import EXAM, Attempt, AttemptTask
 from clusterlab.runtime.models import Link
 from simulation.kernel.records import Json
-from simulation.lab.lab import Lab
-from simulation.scenarios.runner import Snapshot
 
 PICTURE_HINT = 1
 """The only hint that doesn't point at the cause."""
 UNANSWERED: Json = {"object": "", "fault": "", "is_right": False, "is_automatic": True}
 """The answer of a student whose attempt ended first."""
-
-
-def find_investigation(row: AttemptTask) -> Investigation:
-    """Return a task's investigation, which starts with the cause and the values that the task stores."""
-    task = row.task
-    details = {
-        "person_id": row.attempt.person_id,
-        "alert": task.name.removeprefix(ALERT_PREFIX),
-        "cause": task.cause,
-        "seed": task.seed,
-        "variables": task.variables,
-    }
-    found: Investigation = Investigation.objects.get_or_create(task=row, defaults=details)[0]
-    return found
-
-
-def open_lab(row: AttemptTask) -> tuple[Lab, Callable[[], None]]:
-    """Return a task's broken lab, and a function to call once the task has its link."""
-    investigation = find_investigation(row)
-    opening = open_case(investigation.case)
-    fields = labs.describe_opening(investigation, opening)
-
-    def attach() -> None:
-        link = Link.objects.get(attempt_tasks=row)
-        investigation.labs.add(link.lab_id)
-        Investigation.objects.filter(pk=investigation.pk).update(link=link, **fields)
-
-    return opening.lab, attach
-
-
-def grade(row: AttemptTask, start: Snapshot, final: Snapshot) -> Grade:
-    """Judge the lab as the student left it, and their diagnosis."""
-    investigation = find_investigation(row)
-    case, answer = investigation.case, investigation.answer or UNANSWERED
-    return grade_verdicts(case, judge(case, start, final), answer["object"], answer["fault"])
 
 
 def count_hints(row: AttemptTask) -> int:

@@ -1,22 +1,18 @@
 """On call's side of lessons/on_call_hooks.py."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import Any
 
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
 from clusterlab.accounts.models import Person
 from clusterlab.content.alerts.registry import list_alerts
 from clusterlab.content.sheets.language.draft import parse_inline
-from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.texts import Text
 from clusterlab.lessons.on_call_hooks import Finding
-from clusterlab.on_call import closed_alerts, graded, labs, views
+from clusterlab.on_call import closed_alerts, labs
 from clusterlab.on_call.models import Investigation
-from clusterlab.practice.models import AttemptTask
-from simulation.lab.lab import Lab
 from simulation.scenarios.runner import Snapshot
 
 
@@ -47,10 +43,8 @@ class Hooks:
 
     def start_investigation(self, person: Person, alert: dict[str, Any]) -> str:
         """It has the class's values, whatever the seed would pick."""
-        details = {name: alert[name] for name in ("cause", "seed", "variables")}
-        made = person.investigations.create(alert=alert["name"], **details)
-        labs.prepare.enqueue(made.pk, priority=-1)
-        return str(made.pk)
+        case = alert["name"], alert["cause"], alert["seed"], alert["variables"]
+        return labs.start_investigation(person, *case)
 
     def load_findings(self, ids: Iterable[str]) -> dict[str, Finding]:
         """A dashboard asks every second, so this reads only what it needs."""
@@ -72,20 +66,6 @@ class Hooks:
     def list_closed(self, person: Person) -> set[str]:
         """See closed_alerts.py."""
         return set(closed_alerts.list_closed(person.pk))
-
-    def open_task_lab(self, row: AttemptTask) -> tuple[Lab, Callable[[], None]]:
-        """See graded.py."""
-        return graded.open_lab(row)
-
-    def show_task(self, request: HttpRequest, row: AttemptTask) -> HttpResponse:
-        """It's the page of any investigation."""
-        return views.render_investigation(
-            request, graded.find_investigation(row), shows_review=False
-        )
-
-    def grade_task(self, row: AttemptTask, start: Snapshot, final: Snapshot) -> Grade:
-        """See graded.py."""
-        return graded.grade(row, start, final)
 
 
 def _recap(investigation: Investigation, language: str) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from typing import Any
 import msgspec
 from django.db import transaction
 
+from clusterlab.accounts.models import Person
 from clusterlab.classroom.live import lab_control
 from clusterlab.content.alerts.judge import judge
 from clusterlab.content.alerts.opening import Opening, open_case
@@ -26,6 +27,17 @@ from simulation.scenarios.runner import Snapshot
 log = logging.getLogger(__name__)
 
 REAL_TIME = {"mode": "manual", "speed": 1.0, "paused": False}
+
+
+def start_investigation(
+    person: Person, alert: str, cause: str, seed: int, variables: dict[str, str], **more: object
+) -> str:
+    """Start an alert that no course has assigned, and return the investigation's ID."""
+    made = person.investigations.create(
+        alert=alert, cause=cause, seed=seed, variables=variables, **more
+    )
+    prepare.enqueue(made.pk, priority=-1)
+    return str(made.pk)
 
 
 @job("on_call.prepare", INTERACTIVE)

@@ -70,7 +70,9 @@ class Investigation(models.Model):
 
     @property
     def case(self) -> Case:
-        """The cause with this run's details."""
+        """The cause with this run's details. Editing an alert's files doesn't change an assigned one."""
+        if self.task_id and self.task.task.case:
+            return msgspec.convert(self.task.task.case, Case)
         stored = tuple(self.variables.items())
         if self.night:
             return build_night(self.night, self.shop, self.alert, self.cause, self.seed, stored)

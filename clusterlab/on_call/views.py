@@ -110,15 +110,11 @@ def _start(request: HttpRequest, wish: selection.Wish, seed: int = 0) -> HttpRes
         return _show_alerts(request, 403, None, hold=reason)
     alert, cause = picked
     seed = seed or find_seed(alert, cause)
-    made = person.investigations.create(
-        alert=alert,
-        cause=cause,
-        seed=seed,
-        variables=load_case(alert, cause, seed).variables,
-        includes_all=wish.includes_all,
+    variables = load_case(alert, cause, seed).variables
+    id = labs.start_investigation(
+        person, alert, cause, seed, variables, includes_all=wish.includes_all
     )
-    labs.prepare.enqueue(made.pk, priority=-1)
-    return visitors.set_person_cookie(redirect("investigation", made.pk), token)
+    return visitors.set_person_cookie(redirect("investigation", id), token)
 
 
 def is_outside_exam(request: HttpRequest) -> bool:

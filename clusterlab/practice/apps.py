@@ -11,5 +11,6 @@ class PracticeConfig(AppConfig):
     name = "clusterlab.practice"
 
     def ready(self) -> None:
-        """Import the module that receives signals."""
+        """Import the modules that register themselves."""
         import_module("clusterlab.practice.survival_path")
+        import_module("clusterlab.practice.survival_kind")

@@ -3,6 +3,7 @@
 Every change locks the attempt's row first, so that requests from two tabs or devices run one after the other.
 """
 
+from collections.abc import Callable
 from typing import Any
 
 import msgspec
@@ -17,7 +18,6 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks, describe_cost
-from clusterlab.content.tasks.level import is_level
 from clusterlab.content.tasks.schema import Task
 from clusterlab.disclosure import Withheld
 from clusterlab.practice import (
@@ -29,6 +29,7 @@ from clusterlab.practice import (
     task_labs,
     timing,
 )
+from clusterlab.practice.kinds import kind_for, kind_of
 from clusterlab.practice.models import (
     EXAM,
     FAILED,
@@ -56,13 +57,29 @@ class OnAnotherDevice(Http404):
         self.url = url
 
 
-def start_attempt(person: Person, mode: str, tasks: list[Task], limit_s: int = 0) -> Attempt:
-    """Start an attempt. A person can only have one timed attempt, so starting a second returns the first."""
+def start_attempt(
+    person: Person,
+    mode: str,
+    tasks: list[Task],
+    limit_s: int = 0,
+    *,
+    admit: Callable[[Person], Attempt | None] = lambda person: None,
+    record: Callable[[Attempt], None] = lambda attempt: None,
+) -> Attempt:
+    """Start an attempt, with the files that its person may see. Nothing else starts one.
+
+    `admit` and `record` run while the person is locked. `admit` can raise, or return an attempt to continue instead.
+    A person can only have one timed attempt, so starting a second returns the first.
+    """
+    names = [each.name for each in tasks]
+    tasks = [kind_for(each).build(person, each, mode, names) for each in tasks]
     if limit_s:
         timing.record_heartbeat()
     with transaction.atomic():
         # Lock the person, so that the two requests of a double click run one after the other.
-        Person.objects.select_for_update().get(pk=person.pk)
+        person = Person.objects.select_for_update().get(pk=person.pk)
+        if earlier := admit(person):
+            return earlier
         if limit_s and (running := person.attempts.filter(ON_THE_CLOCK).first()):
             return running
         attempt = Attempt.objects.create(person=person, mode=mode, limit_s=limit_s)
@@ -71,12 +88,14 @@ def start_attempt(person: Person, mode: str, tasks: list[Task], limit_s: int = 0
                 attempt=attempt,
                 number=number,
                 name=task.name,
+                kind=kind_for(task).name,
                 topic=task.definition.topic,
                 variant=msgspec.to_builtins(task),
                 max_points=task.points,
             )
             for number, task in enumerate(tasks, 1)
         )
+        record(attempt)
     return attempt
 
 
@@ -288,7 +307,7 @@ def is_on_stage(row: AttemptTask) -> bool:
     attempt = row.attempt
     return (
         attempt.mode == PRACTICE
-        and is_level(row.task.definition)
+        and kind_of(row).has_stage(row.task)
         and not coursework.hooks.find(attempt)
     )
 

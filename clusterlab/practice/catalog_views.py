@@ -28,6 +28,7 @@ from clusterlab.practice import (
     survival_path,
     timing,
 )
+from clusterlab.practice.kinds import kind_for
 from clusterlab.practice.models import DRILL, EXAM, PRACTICE, Attempt, AttemptTask
 from clusterlab.practice.scores import Score, total_score
 
@@ -96,7 +97,7 @@ def describe_running(attempt: Attempt) -> dict[str, Any]:
 def _rows(best: dict[str, tuple[int, int]]) -> list[dict[str, Any]]:
     """Return the entries of the task list, easiest first."""
     tasks = sorted(registry.listed_tasks().values(), key=lambda task: task.definition.survival)
-    rows = [_row(task, best.get(task.name)) for task in tasks if not task.job]
+    rows = [_row(task, best.get(task.name)) for task in tasks if kind_for(task).is_in_practice]
     for row in rows:
         row["level_label"] = gettext(LEVELS[row["level"]])
     return sorted(rows, key=lambda row: list(LEVELS).index(row["level"]))

@@ -5,12 +5,11 @@ from django.db import transaction
 from django.db.models import F, QuerySet
 
 from clusterlab import clock
-from clusterlab.content.tasks.grader import grade, read_shop
 from clusterlab.jobs import lease, queues
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import GRADING, INTERACTIVE, Job
-from clusterlab.lessons import on_call_hooks
 from clusterlab.practice import coursework, snapshots
+from clusterlab.practice.kinds import kind_of
 from clusterlab.practice.models import (
     FAILED,
     GRADED,
@@ -149,13 +148,9 @@ def grade_task(pk: int, revision: int) -> None:
     try:
         work = _save_work(row)
         assert work.final_snapshot is not None
-        labs = work.start_snapshot, work.final_snapshot
-        if row.is_alert:
-            result = on_call_hooks.on_call.grade_task(row, *labs)
-        else:
-            result = grade(row.task, *labs, stop_if_superseded)
-        has_passed_job = row.task.job and result.has_passed
-        won = {"won_shop": read_shop(work.final_snapshot)} if has_passed_job else {}
+        kind = kind_of(row)
+        result = kind.grade(row, work.start_snapshot, work.final_snapshot, stop_if_superseded)
+        won = kind.keep_pass(work.final_snapshot) if result.has_passed else {}
         finish(status=GRADED, result=msgspec.to_builtins(result), points=result.points, **won)
     except TooMuchWork:
         # The budget is deterministic, so another try would end the same way.

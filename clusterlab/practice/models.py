@@ -10,7 +10,7 @@ from django.utils.functional import cached_property
 from clusterlab import clock
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.grader import Grade
-from clusterlab.content.tasks.schema import ALERT_PREFIX, Task
+from clusterlab.content.tasks.schema import Task
 from clusterlab.disclosure import Withheld, withheld_from
 from clusterlab.runtime.models import Lab, Link
 from simulation.scenarios.runner import Snapshot
@@ -22,7 +22,9 @@ NOT_GRADED = "not-graded"
 """Checking the task exceeded the work budget. It earns nothing, or overloading a lab could raise a grade."""
 ON_THE_CLOCK = models.Q(finished_at=None, limit_s__gt=0)
 """Selects the drills and exams that are running."""
-IS_ALERT = models.Q(name__startswith=ALERT_PREFIX)
+TASK, ALERT = "task", "alert"
+"""The kinds of exercise that the rules for attempts tell apart. See kinds.py."""
+IS_ALERT = models.Q(kind=ALERT)
 """Selects the tasks that are assigned alerts."""
 
 
@@ -91,6 +93,8 @@ class AttemptTask(models.Model):
     number = models.IntegerField()
     """Its position in the attempt, from 1."""
     name = models.CharField(max_length=100)
+    kind = models.CharField(max_length=20, default=TASK, db_default=TASK)
+    """The name of its Kind (kinds.py)."""
     topic = models.CharField(max_length=30)
     variant = OrderedJSONField()
     """The whole task as it was when the attempt started, with its seed and text."""
@@ -172,7 +176,7 @@ class AttemptTask(models.Model):
     @property
     def is_alert(self) -> bool:
         """Whether it's an assigned alert, which On call opens, shows and grades."""
-        return bool(self.name.startswith(ALERT_PREFIX))
+        return bool(self.kind == ALERT)
 
     @property
     def grade(self) -> Grade | None:

@@ -19,8 +19,9 @@ from clusterlab.content.tasks.registry import all_tasks, listed_tasks
 from clusterlab.content.tasks.schema import ALERT, AUTHORED, TOPICS, Task
 from clusterlab.disclosure import disclose
 from clusterlab.labs.threads import wait_for_writes
-from clusterlab.practice import attempts, coursework, limits, series_hooks, timing
+from clusterlab.practice import attempts, coursework, limits, timing
 from clusterlab.practice.catalog_views import attempt_title
+from clusterlab.practice.kinds import kind_of
 from clusterlab.practice.models import GRADED, NOT_GRADED, PRACTICE, Attempt, AttemptTask, SavedWork
 from clusterlab.practice.scores import PASS_PERCENT, Score, never_started, total_score
 from simulation.scenarios.script import is_wait
@@ -84,7 +85,7 @@ def _render_results(request: HttpRequest, attempt: Attempt) -> HttpResponse:
             if (group := [each for each in tasks if each.topic == key])
         },
         "cards": cards,
-        "job": series_hooks.series.describe_ending(tasks[0]),
+        "job": kind_of(tasks[0]).describe_ending(tasks[0]),
         "has_missed": any(each["can_retry"] for each in missed),
         "expanded": ([each for each in missed if each["commands"]] or missed or cards)[0]["number"],
     }
@@ -136,8 +137,7 @@ def task_card(entry: AttemptTask, hides_causes: bool = False) -> dict[str, Any]:
         "checks": checks,
         "cost": entry.status == GRADED and describe_cost(task, entry.grade),
         "review": _find_review(entry),
-        "is_survival": bool(task.definition.survival),
-        "is_job": bool(task.job),
+        "has_variants": kind_of(entry).has_variants,
         "is_zeroed": any(
             each["passed"] is False and not (each["points"] or "is_shared" in each)
             for each in checks

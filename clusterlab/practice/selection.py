@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterable
 from django.conf import settings
 
 from clusterlab.accounts.models import Person
-from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.tasks.registry import all_tasks, find_task, listed_tasks, new_seed
 from clusterlab.content.tasks.schema import BUNDLED, TOPICS, Task
 from clusterlab.practice import history, limits
+from clusterlab.practice.kinds import KINDS, kind_for
 from clusterlab.practice.models import Attempt, AttemptTask
 
 Turn = Callable[[str, int], float]
@@ -57,7 +57,7 @@ def _take_turns(
     person: Person | None, tasks: dict[str, Task], topics: Iterable[str], turn: Turn
 ) -> list[str]:
     """Order tasks so that topics alternate. `turn(topic, n)` ranks a topic's nth freshest task."""
-    short = (name for name, task in tasks.items() if not (task.definition.survival or task.job))
+    short = (name for name, task in tasks.items() if kind_for(task).is_short)
     names = _freshest_first(person, short)
     turns = {
         name: turn(topic, n)
@@ -69,12 +69,9 @@ def _take_turns(
 
 def pick_missed(attempt: Attempt) -> list[str]:
     """Return the tasks that lost the most points in an attempt."""
-    scores = attempt.tasks.values_list("name", "points", "max_points")
-    lost = {
-        name: points - most
-        for name, points, most in scores
-        if points not in (None, most) and name not in JOBS
-    }
+    short = attempt.tasks.filter(kind__in=[name for name, each in KINDS.items() if each.is_short])
+    scores = short.values_list("name", "points", "max_points")
+    lost = {name: points - most for name, points, most in scores if points not in (None, most)}
     return sorted(lost, key=lost.__getitem__)[: limits.DRILL_TASKS]
 
 

@@ -1,26 +1,23 @@
 """The labs of tasks. A worker prepares a lab when the learner first opens its task."""
 
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 
 from django.db import transaction
 from django.db.models import F
 from django.dispatch import receiver
 
 from clusterlab import clock
-from clusterlab.content.tasks.fresh_lab import open_fresh_lab
-from clusterlab.content.tasks.schema import WEEK
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.jobs.worker import OUTAGES
 from clusterlab.labs.protocol import check_no_diagnosis
 from clusterlab.labs.views import check_graded
-from clusterlab.lessons import on_call_hooks
-from clusterlab.practice import coursework, series_hooks, snapshots
+from clusterlab.practice import coursework, snapshots
+from clusterlab.practice.kinds import kind_of
 from clusterlab.practice.models import EXAM, FAILED, UNOPENED, Attempt, AttemptTask, SavedWork
 from clusterlab.runtime.labs import forks, lifecycle
 from clusterlab.runtime.models import Lab, Link
-from simulation.lab.lab import Lab as Universe
 from simulation.scenarios.runner import Snapshot
 
 log = logging.getLogger(__name__)
@@ -40,7 +37,7 @@ def prepare(pk: int) -> None:
     if row is None:
         return
     try:
-        universe, attach = _open_lab(row)
+        universe, attach = kind_of(row).open_lab(row)
     except OUTAGES:
         raise
     except Exception:
@@ -58,22 +55,9 @@ def prepare(pk: int) -> None:
             attach()
 
 
-def _open_lab(row: AttemptTask) -> tuple[Universe, Callable[[], None]]:
-    """Return a task's lab, and a function to call once the task has its link."""
-    if row.is_alert:
-        return on_call_hooks.on_call.open_task_lab(row)
-    is_day = row.task.source == WEEK
-    universe = series_hooks.series.open_day_lab(row) if is_day else open_fresh_lab(row.task)
-    if row.attempt.mode == EXAM:
-        universe.sessions.state.is_exam = True
-    elif row.withheld.cause:
-        universe.sessions.state.is_protected = True
-    return universe, lambda: None
-
-
 def create_exam_link(row: AttemptTask, lab: str) -> Link:
-    """Create the link to an exam's lab. An examinee gets no picture, but an alert has its covered one."""
-    link: Link = Link.objects.create(lab_id=lab, role=Link.OWNER if row.is_alert else Link.EXAMINEE)
+    """Create the link to an exam's lab."""
+    link: Link = Link.objects.create(lab_id=lab, role=kind_of(row).exam_role)
     return link
 
 

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
-from clusterlab.content.tasks.registry import find_job, is_listed
+from clusterlab.content.tasks.registry import is_listed, listed_tasks
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.translations import UnicodeJSONEncoder
 from clusterlab.practice import (
@@ -20,10 +20,10 @@ from clusterlab.practice import (
     coursework,
     limits,
     selection,
-    series_hooks,
     task_labs,
 )
 from clusterlab.practice.actions import Refusal
+from clusterlab.practice.kinds import kind_for
 from clusterlab.practice.models import DRILL, EXAM, PRACTICE, AttemptTask, SavedWork
 from clusterlab.runtime.labs import lifecycle
 
@@ -43,8 +43,9 @@ def start(request: HttpRequest) -> HttpResponse:
             return redirect(f"{url}?from=practice")
         if limit_s and (running := attempts.running_attempt(person)):
             return redirect(attempts.resume_url(running))
-        if mode == PRACTICE and (job := find_job(chosen)) and is_listed(job):
-            return series_hooks.series.start_job(request, chosen)
+        sample = listed_tasks().get(chosen) if mode == PRACTICE else None
+        if sample and (response := kind_for(sample).open_in_practice(request, sample)):
+            return response
         actions.require_room(request)
         found = (selection.pick_variant(name) for name in _task_names(request, person, mode))
         tasks = [each for each in found if each and is_listed(each)]

@@ -8,8 +8,8 @@ from django.views.decorators.http import require_safe
 
 from clusterlab.content.tasks.check_text import describe_required
 from clusterlab.content.tasks.survival import rules_of
-from clusterlab.lessons import on_call_hooks
-from clusterlab.practice import attempts, coursework, series_hooks
+from clusterlab.practice import attempts, coursework
+from clusterlab.practice.kinds import kind_of
 from clusterlab.practice.level_data import describe_level
 from clusterlab.practice.models import EXAM, PRACTICE
 from simulation.kernel.records import Json
@@ -23,15 +23,15 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
     if attempt.finished_at:
         return redirect("attempt-results", attempt.id)
     current = attempts.open_task(attempt, number)
-    if current.is_alert:
-        return on_call_hooks.on_call.show_task(request, current)
+    kind = kind_of(current)
+    if own_page := kind.show(request, current):
+        return own_page
     language = get_language()
     task = current.task
     text = task.texts[language]
     # Practice lists all of its checks beside the task.
     required = [] if attempt.mode == PRACTICE else describe_required(task, language)
     assigned = coursework.hooks.find(attempt)
-    opens_file = task.definition.survival or task.job
     page: Json = {
         "url": request.path,
         "state": attempts.state(current, language),
@@ -45,7 +45,7 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
             "survival": task.definition.survival,
             "job": task.job,
             "origin": "",
-            "file": next(iter(task.definition.files), "") if opens_file else "",
+            "file": next(iter(task.definition.files), "") if kind.opens_file else "",
             "has_chaos_test": attempt.mode == PRACTICE and rules_of(task.definition) is not None,
             "is_protected": bool(current.withheld.cause),
             "is_assigned": assigned is not None,
@@ -57,5 +57,5 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
         template, page["level"] = "level.html", describe_level(task, language)
         page["task"]["has_chaos_test"] = False
     context = {"mode": attempt.mode, "page": page, "assigned": assigned}
-    series_hooks.series.extend_page(current, context)
+    kind.extend_page(current, context)
     return render(request, f"practice/{template}", context)

@@ -70,15 +70,13 @@ def _open_night(request: HttpRequest, step: Step | None) -> str:
         raise Refusal(hold)
     actions.admit_fork(request)
     seed = find_seed(alert, cause)
-    fields = {"alert": alert, "cause": cause, "seed": seed, "night": step.name, "shop": shop.text}
     variables = load_case(alert, cause, seed).variables
     with transaction.atomic():
         # Lock the person, so that the two requests of a double click run one after the other.
         Person.objects.select_for_update().get(pk=person.pk)
-        if not (id := _find_unfinished(person, step)):
-            id = person.investigations.create(variables=variables, **fields).pk
-            labs.prepare.enqueue(id, priority=-1)
-    return id
+        return _find_unfinished(person, step) or labs.start_investigation(
+            person, alert, cause, seed, variables, night=step.name, shop=shop.text
+        )
 
 
 def _find_unfinished(person: Person, step: Step) -> str:

@@ -16,7 +16,7 @@ from clusterlab.disclosure import withheld_from
 from clusterlab.practice import coursework
 from clusterlab.practice.models import PRACTICE, AttemptTask
 from clusterlab.series import limits
-from clusterlab.series.catalog import Series, Step, find_step
+from clusterlab.series.catalog import Series, Step
 from clusterlab.series.salvage import make_readable
 from clusterlab.series.shop_text import combine
 
@@ -127,12 +127,6 @@ def carry_over(person: Person | None, step: Step, task: Task, wants_known: bool 
     else:
         text, origin = _advance(shop, step), EXTENDED if has_skipped else OWN
     return replace(with_shop(task, text), origin=origin)
-
-
-def start_from_shop(person: Person, task: Task) -> Task:
-    """Return an assigned task. If it's a job, it starts from the student's shop."""
-    step = find_step(task.name) if task.job else None
-    return carry_over(person, step, task) if step else task
 
 
 def list_open_rows(person: Person | None, series: Series) -> QuerySet[AttemptTask]:

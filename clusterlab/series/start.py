@@ -2,7 +2,6 @@
 
 from urllib.parse import urlencode
 
-from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext
@@ -11,7 +10,7 @@ from django.views.decorators.http import require_POST
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.practice import actions, attempts
-from clusterlab.practice.models import PRACTICE
+from clusterlab.practice.models import PRACTICE, Attempt
 from clusterlab.practice.views import refusal_page
 from clusterlab.series import progress
 from clusterlab.series.catalog import WEEK, Step, find_step
@@ -41,10 +40,14 @@ def open_step(request: HttpRequest, step: Step, wants_known: bool, query: str = 
     except actions.Refusal as refusal:
         return refusal_page(request, refusal)
     person, token = visitors.get_or_create_person(request)
-    with transaction.atomic():
-        # Lock the person, so that simultaneous starts run one after the other, and find the first one's attempt.
-        Person.objects.select_for_update().get(pk=person.pk)
-        row = row or progress.find_open_row(person, step, task)
-        attempt = row.attempt if row else attempts.start_attempt(person, PRACTICE, [task])
+
+    def find_open(locked: Person) -> Attempt | None:
+        # A simultaneous start may have come first.
+        found = progress.find_open_row(locked, step, task)
+        return found and found.attempt
+
+    attempt = (
+        row.attempt if row else attempts.start_attempt(person, PRACTICE, [task], admit=find_open)
+    )
     url = f"{attempts.resume_url(attempt)}?{query}".rstrip("?")
     return visitors.set_person_cookie(redirect(url), token)

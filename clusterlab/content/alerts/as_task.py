@@ -3,6 +3,7 @@
 from collections.abc import Container
 from functools import cache
 
+import msgspec
 from django.utils.translation import gettext, gettext_noop, override
 
 from clusterlab.content.alerts.judge import Outcome
@@ -117,6 +118,7 @@ def build_task(case: Case) -> Task:
         texts={language: _build_text(case, language) for language in case.texts},
         source=ALERT,
         cause=case.cause,
+        case=msgspec.to_builtins(case),
     )
 
 

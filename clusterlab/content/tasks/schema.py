@@ -6,7 +6,7 @@ from clusterlab.content.lessons.schema import Condition, LabSetup, Span
 from clusterlab.content.texts import Section, Text
 from clusterlab.content.variants import NEW_SEEDS, SEEDS
 from simulation.chaos.report import Failure
-from simulation.kernel.records import Record
+from simulation.kernel.records import Json, Record
 from simulation.kernel.units import MINUTE
 
 TOPICS = {
@@ -238,6 +238,8 @@ class Task(Record):
     """The scripted failures of a day of the week. A check's `survives` names their groups."""
     cause: str = ""
     """The cause of an assigned alert."""
+    case: Json = {}
+    """Its whole Case, by which it's opened and graded."""
     job: int = 0
     """Its place among the second course's jobs, which are graded on shop.yaml alone."""
     origin: str = ""

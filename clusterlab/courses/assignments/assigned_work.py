@@ -25,12 +25,11 @@ from clusterlab.courses.models import (
     Student,
     Submission,
 )
-from clusterlab.practice import attempts, timing
+from clusterlab.practice import attempts
 from clusterlab.practice import models as practice
 from clusterlab.practice.actions import Refusal, require_capacity, require_no_exam
 from clusterlab.practice.models import Attempt
 from clusterlab.practice.scores import never_started
-from clusterlab.series import progress
 from simulation.kernel.units import ceil_div
 
 
@@ -103,30 +102,28 @@ def start(student: Student, assignment: Assignment, task: str = "") -> Attempt:
     missing = set(names) - {each.name for each in tasks}
     if not tasks or any(map(is_authored, missing)):
         raise Refusal(gettext("This task is no longer available. Tell your instructor."))
-    if not is_exam:
-        tasks = [progress.start_from_shop(student.person, each) for each in tasks]
-    else:
-        # `start_attempt` then needs no heartbeat, which would call Redis during the transaction.
-        timing.record_heartbeat()
-    with transaction.atomic():
-        # Lock the person, so that the two requests of a double click run one after the other.
-        person = Person.objects.select_for_update().get(enrollments=student)
-        if attempt := unfinished.first():
-            return attempt
+
+    def admit(person: Person) -> Attempt | None:
+        if open_attempt := unfinished.first():
+            return open_attempt
         locked = Submission.objects.select_for_update()
         submission, _ = locked.get_or_create(student=student, assignment=assignment)
         if is_exam:
             _begin_exam(submission, person)
         elif attempts_left(assignment, submission, task) == 0:
             raise Refusal(gettext("You’ve used all of your attempts at this task."), 403)
-        mode = practice.EXAM if is_exam else practice.PRACTICE
-        limit_s = exam_seconds(student, assignment) if is_exam else 0
-        attempt = attempts.start_attempt(person, mode, tasks, limit_s)
+        return None
+
+    def record(attempt: Attempt) -> None:
         # The start decides whether an exam is late, so it uses the same clock as due dates.
         attempt.started_at = dates.now()
         attempt.save(update_fields=("started_at",))
+        submission = Submission.objects.get(student=student, assignment=assignment)
         AssignedAttempt.objects.create(attempt=attempt, submission=submission)
-    return attempt
+
+    mode = practice.EXAM if is_exam else practice.PRACTICE
+    limit_s = exam_seconds(student, assignment) if is_exam else 0
+    return attempts.start_attempt(student.person, mode, tasks, limit_s, admit=admit, record=record)
 
 
 def _pick_variant(assignment: Assignment, name: str) -> Task | None:

@@ -9,11 +9,12 @@ from django.core.management import CommandError, call_command
 
 from clusterlab.accounts.ownership import erase
 from clusterlab.content import limits as content_limits
+from clusterlab.content.tasks import grader
 from clusterlab.content.tasks.registry import TASKS_DIR
 from clusterlab.jobs import lease, worker
 from clusterlab.jobs import limits as job_limits
 from clusterlab.jobs.models import INTERACTIVE, Job
-from clusterlab.practice import grading, upkeep
+from clusterlab.practice import upkeep
 from clusterlab.practice.models import FAILED, GRADED, NOT_GRADED, PENDING, UNOPENED
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
@@ -157,7 +158,7 @@ def test_a_failed_grade_is_not_a_zero_and_is_retried_without_the_lab(clock, monk
     learner = Candidate().open()
     learner.run(SELECTOR)
     with monkeypatch.context() as patch:
-        patch.setattr(grading, "grade", lambda *_: 1 / 0)
+        patch.setattr(grader, "grade", lambda *_: 1 / 0)
         learner.act("check")
         run_jobs("tasks")
     assert (learner.row.status, learner.row.points) == (FAILED, None)

@@ -1,0 +1,46 @@
+"""A day of the week, as a kind of exercise."""
+
+from typing import Any
+
+from clusterlab.content.tasks import schema
+from clusterlab.content.tasks.level import Disaster, LevelTry
+from clusterlab.content.tasks.shop_file import with_shop
+from clusterlab.practice.kinds import Opened, register, restrict
+from clusterlab.practice.models import AttemptTask
+from clusterlab.practice.survival_kind import Survival
+from clusterlab.series import next_steps, receipts, salvage, workspace
+from clusterlab.series.catalog import WEEK, find_step
+from simulation.kernel.records import Json
+
+
+@register
+class Day(Survival):
+    """A failure to survive in the learner's own shop, with a story around it."""
+
+    name = "day"
+    is_in_practice = False
+
+    def claims(self, task: schema.Task) -> bool:
+        """The week builds its days' tasks."""
+        return task.source == schema.WEEK
+
+    def open_lab(self, row: AttemptTask) -> Opened:
+        """If a won day's lab has expired, the new one has the shop that won. It opens even if that doesn't apply."""
+        task = with_shop(row.task, row.won_shop) if row.won_shop else row.task
+        step = find_step(row.name)
+        assert step is not None
+        return restrict(row, salvage.open_shop(task, WEEK.known_shop(step)))
+
+    def extend_page(self, row: AttemptTask, context: dict[str, Any]) -> None:
+        """Add the day's story, and the strip of days."""
+        if (step := find_step(row.name)) is None:
+            return
+        page = context["page"]
+        page["task"] |= {"origin": workspace.describe_origin(step, row.task), "view": "nodes"}
+        page["level"] |= workspace.describe_day(step, row)
+        days = next_steps.list_days(next_steps.Place(row.attempt.person, WEEK))
+        context |= {"days": days, "today": step.name}
+
+    def keep_win(self, row: AttemptTask, level: LevelTry, disaster: Disaster) -> Json:
+        """Save the shop and the receipt."""
+        return receipts.keep_win(row, level, disaster)
