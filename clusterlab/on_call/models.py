@@ -92,16 +92,6 @@ class Investigation(models.Model):
         return int(self.facts.get("rewound", {}).get(lab, 0))
 
     @property
-    def compares_behavior(self) -> bool:
-        """Whether every kind of damage counts. An investigation keeps the rules that it began with."""
-        return bool(self.facts.get("compares_behavior"))
-
-    @property
-    def marks_net_effects(self) -> bool:
-        """Whether a change is only marked for a difference that lasted, or that customers felt."""
-        return bool(self.facts.get("marks_net_effects"))
-
-    @property
     def opening_snapshot(self) -> Snapshot:
         """The lab as the alert opened."""
         return msgspec.msgpack.decode(self.opening, type=Snapshot)

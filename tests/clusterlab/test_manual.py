@@ -33,7 +33,7 @@ def test_the_index_leads_to_every_page_and_no_link_is_broken(client):
 
 def test_the_contributing_guide_and_the_recipes_link_to_each_other(client):
     assert 'href="recipes.md#add-a-test"' in client.get("/manual/contributing.md").text
-    assert 'href="contributing.md#changing-a-form"' in client.get("/manual/recipes.md").text
+    assert 'href="contributing.md#changing-stored-data"' in client.get("/manual/recipes.md").text
 
 
 @pytest.mark.parametrize(

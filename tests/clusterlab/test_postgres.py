@@ -54,6 +54,8 @@ COURSES = [
     "courses/roster/test_roster_import.py::test_importing_again_updates_students_and_keeps_their_links",
     "courses/roster/test_sign_in.py::test_every_device_is_the_same_person_and_brings_its_progress",
     "courses/roster/test_sign_in.py::test_the_join_form_explains_a_refusal",
+    "jobs/test_stored_jobs.py",
+    "lessons/test_stored_incidents.py",
     "lessons/runs/test_spaced_review.py::test_merging_two_learners_keeps_the_later_answer_to_each_question",
     "lti/test_queue.py::test_penalties_extensions_overrides_and_excuses_are_sent",
 ]

@@ -13,7 +13,7 @@ import type { Replay } from "./replay.ts";
 import type { Mark, MarkedLine } from "./types.ts";
 
 const markLabel = (mark: Mark): string =>
-  ({ clue: t("Clue"), "no-help": t("Didn’t help"), relief: t("Helped"), harm: t("Did harm"), repair: t("Repair") })[
+  ({ clue: t("Clue"), relief: t("Helped"), harm: t("Did harm"), repair: t("Repair") })[
     mark
   ];
 

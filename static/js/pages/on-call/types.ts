@@ -32,7 +32,7 @@ export interface Line {
 /** How much of a line the server takes: characters of its text and its output, and objects that it showed. */
 export type LineLimits = Record<"text" | "output" | "shown", number>;
 
-export type Mark = "clue" | "no-help" | "relief" | "harm" | "repair";
+export type Mark = "clue" | "relief" | "harm" | "repair";
 
 export interface MarkedLine extends Line {
   marks: Mark[];
