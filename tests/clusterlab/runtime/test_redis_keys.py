@@ -10,7 +10,8 @@ from clusterlab import clock
 from clusterlab.accounts import visitors
 from clusterlab.classroom.library import check_jobs
 from clusterlab.classroom.members import presence
-from clusterlab.jobs import worker
+from clusterlab.jobs import lease, worker
+from clusterlab.jobs.models import HEAVY, Job
 from clusterlab.labs import traffic, views
 from clusterlab.lti import limits as lti_limits
 from clusterlab.lti import tickets
@@ -68,6 +69,8 @@ def a_short_life() -> None:
     # A worker reports for duty.
     Candidate()
     worker.pulse({"tasks"})
+    Job.objects.update(turn=0)
+    lease.claim(HEAVY)
     timing.announce_web_server()
     # A web server reports a click.
     process = traffic.Traffic()
