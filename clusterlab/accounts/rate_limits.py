@@ -9,7 +9,7 @@ from django.conf import settings
 from django.http import HttpRequest
 
 from clusterlab import clock
-from clusterlab.runtime import keys
+from clusterlab.runtime import admission, keys
 from clusterlab.runtime.failover import ownership
 from clusterlab.transactions import unlocked
 
@@ -77,7 +77,7 @@ def _add(key: str, amount: int) -> int:
 
 def admit_lab(request: HttpRequest, what: str, per_hour: int) -> int:
     """Count an attempt to open a lab. Return the HTTP status that refuses it, or 0 if it's admitted."""
-    if not ownership.has_capacity():
+    if not ownership.has_capacity() or admission.why_refused():
         return NO_ROOM
     return 0 if try_consume(request, what, per_hour) else TOO_MANY
 

@@ -13,13 +13,13 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab import clock
 from clusterlab.accounts import visitors
-from clusterlab.accounts.rate_limits import admit_lab
+from clusterlab.accounts.rate_limits import NO_ROOM, admit_lab
 from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.labs.terminal_messages import translate_terminal_messages
 from clusterlab.labs.threads import serialize_writes
 from clusterlab.labs.translations import UnicodeJSONEncoder, load_catalog, translate_glossary
-from clusterlab.runtime import pacer
+from clusterlab.runtime import admission, memory, pacer
 from clusterlab.runtime.labs import lifecycle, sizes
 from clusterlab.runtime.models import Link
 from simulation.scenarios import catalogue
@@ -34,13 +34,17 @@ check_graded = Signal()
 @require_safe
 def gallery(request: HttpRequest) -> HttpResponse:
     """Show the starting points for a free lab."""
+    return _show_gallery(request)
+
+
+def _show_gallery(request: HttpRequest, status: int = 200, **more: object) -> HttpResponse:
     context = {"starting_points": STARTING_POINTS.values(), "sizes": sizes.available_sizes()}
-    return disable_caching(render(request, "starting_points.html", context))
+    return disable_caching(render(request, "starting_points.html", context | more, status=status))
 
 
 @require_POST
 def new_lab(request: HttpRequest) -> HttpResponse:
-    """Create a running lab. A refusal is a bare status code, and the caller renders the page for it."""
+    """Create a running lab. A refusal of any lab is a bare status code, and the caller renders the page for it."""
     scenario = request.POST.get("scenario", catalogue.DEFAULT)
     workers = request.POST.get("workers", "")
     if scenario not in catalogue.names() or not _is_offered(workers):
@@ -50,6 +54,12 @@ def new_lab(request: HttpRequest) -> HttpResponse:
         content = catalogue.with_workers(content, int(workers))
     if status := admit_lab(request, "lab", settings.LABS_PER_HOUR):
         return HttpResponse(status=status)
+    visitor = visitors.get_person(request)
+    demand = admission.Demand(memory.size_of_scenario(content), visitor.pk if visitor else None)
+    if (reason := admission.why_refused(demand)) == admission.OWNER_AT_LIMIT:
+        return _show_gallery(request, 409, is_at_limit=True)
+    if reason:
+        return HttpResponse(status=NO_ROOM)
     # Use one transaction, because SQLite has a single writer and a whole class arrives in the same second.
     with serialize_writes(), transaction.atomic():
         link = lifecycle.open_lab(

@@ -26,6 +26,7 @@ from clusterlab.practice import (
     task_labs,
 )
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
+from clusterlab.runtime import admission
 from clusterlab.runtime.failover.ownership import has_capacity
 from clusterlab.runtime.messaging import mailbox
 from clusterlab.transactions import restartable
@@ -85,7 +86,7 @@ def require_room(request: HttpRequest) -> None:
 
 def require_capacity() -> None:
     """Refuse a new lab if no host has room for it."""
-    if not has_capacity():
+    if not has_capacity() or admission.why_refused():
         message = gettext(
             "This server has no room for another lab right now. Try again in a few minutes."
         )

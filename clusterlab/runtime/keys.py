@@ -76,9 +76,9 @@ def watched(lab: str) -> str:
     return f"{_OURS}watched:{lab}"
 
 
-def checkpoint(lab: str) -> str:
-    """The newest checkpoint, as a cache."""
-    return f"{_OURS}saved:{lab}"
+def memory_usage(host: str) -> str:
+    """How much memory a host's labs use."""
+    return f"{_OURS}memory:{host}"
 
 
 def new_lab(name: str) -> str:

@@ -2,6 +2,12 @@
 
 # --- data in Redis
 
+VALKEY_MB = 512
+"""The memory of the embedded Valkey. A test holds the Compose and Kubernetes files to the same number."""
+
+REDIS_SHARE = 0.9
+"""How full Redis may be before new labs are refused. The rest is for the labs that are running."""
+
 LEASE_MS = 1_500
 """How long a host can go without renewing a lab's lease before it's presumed dead."""
 
@@ -50,7 +56,7 @@ INBOX_MAX = 500
 """Messages waiting for one lab. Further messages are rejected as too frequent."""
 
 INBOX_BYTES_MAX = 4 * 1024 * 1024
-"""Total size of those messages. Valkey rejects all writes once it reaches its 512 MB limit."""
+"""Total size of those messages. Valkey rejects all writes once it reaches its limit."""
 
 CONNECT_S = 3
 """Timeout for connecting. Any network that is fast enough for a lab connects sooner."""
@@ -109,6 +115,34 @@ IDLE_S = 60.0
 SUBSCRIPTION_S = 30
 """How long frames include an optional table after a viewer subscribes to it. Pages renew every 10 seconds,
 so a subscription survives a lost message."""
+
+# --- memory for labs
+
+LAB_BASE_BYTES = 1536 * 1024
+LAB_BYTES_PER_STATE_BYTE = 1.8
+LAB_BYTES_PER_WORKER = 120 * 1024
+"""A hosted lab's memory, from its uncompressed checkpoint or its scenario. The default lab takes about 2 MB,
+100 workers take 14 MB, and 1,000 take 115 MB."""
+
+PROCESSES_BYTES = 1024**3
+LABS_SHARE = 0.75
+LABS_SHARE_MIN = 0.25
+"""Labs get three quarters of the memory that the site's processes leave, and jobs and checkpoints need the rest.
+They get at least a quarter of the total, because a small container may run nothing but a host."""
+
+SMALL_LAB_BYTES_MAX = 8 * 1024**2
+LARGE_LABS_SHARE = 2 / 3
+"""A larger lab only opens if a third of the labs' memory stays free for lessons, tasks and the week."""
+
+OWNER_BYTES_MAX = 256 * 1024**2
+OWNER_SHARE = 0.25
+"""A person whose open labs use this much, or a quarter of the labs' memory, can't open another."""
+
+LAB_GROWTH = 1.2
+"""A large lab has to be admitted again once it has grown by this factor. Ordinary use stays below that."""
+
+WAITING_NOTICE_S = 2.0
+"""How often viewers are told that their lab is waiting for memory, so that a new viewer soon finds out."""
 
 # --- host restarts
 
@@ -253,10 +287,6 @@ COPY_FILE_BYTES_MIN = 128 * 1024
 COPY_FILES_MAX = 6
 """Prepared checkpoints above the minimum size are also saved in the state folder, because large
 labs take seconds to create. There's room for the offered sizes and as many others."""
-
-CACHED_BYTES_MAX = 6 * 1024 * 1024
-"""The largest checkpoint that is cached in Redis. Larger ones are read from the database, because a
-dozen 20 MB checkpoints would crowd out everything else."""
 
 CREATING_S = 5.0
 """How long a host waits for another host to prepare a scenario's checkpoint. It's longer than that

@@ -308,6 +308,8 @@ WEB: dict[str, str] = {
     "message-too-large": "The message is too large ({size_bytes}; the limit is {limit_bytes})",
     "message-unknown": "That message isn’t a command or a query",
     "needs-newer-release": "This lab was saved by a newer version of ClusterLab (engine {engine}, state {state}); update ClusterLab to open it",
+    "no-memory": "The server doesn’t have enough free memory for this lab; your work is saved, and the lab will open when there’s room",
+    "owner-at-limit": "Your open labs use too much memory; close another one, and this lab will open within two minutes",
     "no-own-lab": "This student doesn’t have a lab yet",
     "not-allowed": "You don’t have permission to do that in this class",
     "nothing-due": "There are no upcoming events, so nothing will happen until you make a change",

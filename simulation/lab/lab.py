@@ -80,6 +80,11 @@ def _unpack(checkpoint: bytes) -> bytes:
     return zlib.decompress(checkpoint) if is_zlib else _lzma_decompress(checkpoint)
 
 
+def measure_checkpoint(checkpoint: bytes) -> int:
+    """Return a checkpoint's uncompressed size."""
+    return len(_unpack(checkpoint))
+
+
 # All labs in a classroom load and save the same state when they open, so cache the costly LZMA
 # step.
 @lru_cache(maxsize=2)
@@ -140,6 +145,8 @@ class Lab:
         actors: dict[int, str] | None = None,
     ) -> None:
         self.genesis = genesis
+        self.state_bytes = 0
+        """The uncompressed size of the checkpoint that was last read or written. It never affects the simulation."""
         self._world = world
         self._refusals = refusals or {}
         self._actors = actors or {}
@@ -187,12 +194,15 @@ class Lab:
         if genesis.engine <= LATE_DETECTION_ENGINE:
             world.heartbeats.state.drifts_after = END_OF_TIME
         world.outages = world.outages or start_log(world)
-        return cls(genesis, world, state.sessions, state.refusals, state.actors)
+        lab = cls(genesis, world, state.sessions, state.refusals, state.actors)
+        lab.state_bytes = len(content)
+        return lab
 
     def freeze(self, compress: bool = True) -> bytes:
         """Return a checkpoint. It holds only source state, from which indexes and caches are rebuilt."""
         state = LabState(self.world.checkpoint(), self.sessions.state, self._refusals, self._actors)
         content = _ENCODER.encode(state)
+        self.state_bytes = len(content)
         # Level 0 only adds the header that `thaw` recognizes.
         return _pack(content) if compress else zlib.compress(content, 0)
 

@@ -96,7 +96,7 @@ def test_everything_saved_before_a_backup_is_found_elsewhere(tmp_path: Path) -> 
         house.close_viewers()
 
     # The new site shares the first one's Redis, which has moved on since the backup.
-    keys.connection().set(keys.checkpoint("later"), "newer than the backup")
+    keys.connection().set(keys.lab_time("later"), "newer than the backup")
     environ = house.environ | NO_BACKGROUND_WORKERS | {"CLUSTERLAB_STATE": str(second)}
     manage(environ, "restore", str(file))
     with closing(sqlite3.connect(second / FILE_NAME)) as database:
@@ -116,6 +116,6 @@ def test_everything_saved_before_a_backup_is_found_elsewhere(tmp_path: Path) -> 
         grades = exported_grades(site)
         assert len(grades) >= grade_count
         assert grades == {number: str(number % 10) for number in range(len(grades))}
-        assert not keys.connection().exists(keys.checkpoint("later"))
+        assert not keys.connection().exists(keys.lab_time("later"))
         code, output = run(["-m", "clusterlab", "restore", str(file)], os.environ | environ)
         assert code == 1 and f"is running ({site.url}/)" in output

@@ -90,7 +90,7 @@ def ban(lab: str, suspect: Suspect | None, is_certain: bool, take_lab: Callable[
 
 
 def _drop_cached_state(lab: str) -> None:
-    keys.connection().delete(keys.checkpoint(lab), keys.lookback_progress(lab))
+    keys.connection().delete(keys.lookback_progress(lab))
 
 
 def _record_ban(lab: str, suspect: Suspect, content: str) -> None:

@@ -18,6 +18,7 @@ from clusterlab.runtime.failover import availability, crashes, ownership
 from clusterlab.runtime.failover.watchdog import Watchdog
 from clusterlab.runtime.host import persistence, recycler
 from clusterlab.runtime.host.hosted_lab import HostedLab
+from clusterlab.runtime.host.memory_gate import MemoryGate, load_demand
 from clusterlab.runtime.host.pulse import Pulse
 from clusterlab.runtime.jobs import Job
 from clusterlab.runtime.messaging import mailbox, publisher
@@ -93,6 +94,7 @@ class LabManager:
         self.pulse = Pulse(self._beat)
         self.watchdog = Watchdog()
         self.storage = Storage()
+        self.gate = MemoryGate(name)
         self.is_tidy = False
         self.started_at = clock.monotonic()
         self.is_recycling = False
@@ -115,21 +117,40 @@ class LabManager:
                 return self._hand_over()
         started = clock.monotonic()
         orphans = ownership.find_orphans()
+        self._check_sizes(orphans)
+        has_taken = False
         for number, lab in enumerate(orphans):
             if not self.storage.is_ready:
                 self._notify_outage(orphans[number:])
                 return True
-            if number and self._has_backlog():
+            if has_taken and self._has_backlog():
                 return True
-            if number and clock.monotonic() - started > limits.TAKE_S:
+            if has_taken and clock.monotonic() - started > limits.TAKE_S:
                 return False
             try:
-                self._take(lab)
-                self._checkpoint_if_due(lab)
+                # Labs that keep waiting for memory must not use up the time of those behind them.
+                was_waiting = lab in self.gate.waiting
+                is_admitted = self._admit(lab)
+                has_taken = has_taken or is_admitted or not was_waiting
+                if is_admitted:
+                    self._take(lab)
+                    self._checkpoint_if_due(lab)
             except OUTAGE_ERRORS as problem:
                 # The error may only affect this lab, so continue with the next.
                 log.warning("Could not take over lab %s: %s", lab, problem)
         return True
+
+    def _admit(self, lab: str) -> bool:
+        demand = self.gate.waiting.get(lab) or load_demand(self.storage, lab)
+        return self.gate.admit(lab, demand)
+
+    def _check_sizes(self, orphans: list[str]) -> None:
+        """Save and release the labs that have outgrown their memory. They wait like any other lab."""
+        for hosted in list(self.labs.values()):
+            size = hosted.universe.state_bytes
+            if size and not self.gate.resize(hosted.id, size):
+                self._run_isolated(hosted, self._release)
+        self.gate.keep(self.labs.keys() | self.suspended.keys(), orphans)
 
     def _has_backlog(self) -> bool:
         """Return whether so much ordinary work is waiting that more labs would only pile up in memory.
@@ -272,6 +293,7 @@ class LabManager:
             self._abandon(lab)
             raise
         if row is None:
+            self.gate.forget(lab)
             return
         self._drop(lab)
         self._run(LabJob(self, lab, row.epoch, partial(self._restore, row), is_restore=True))

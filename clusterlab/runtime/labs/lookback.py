@@ -341,7 +341,7 @@ def _save_progress(lab: str, universe: Lab, seq: int) -> None:
     cached = msgspec.msgpack.encode(
         archive.CachedCheckpoint(seq, universe.now, content, STATE, ENGINE)
     )
-    keys.connection().set(keys.lookback_progress(lab), cached, ex=limits.FORGET_S)
+    keys.connection().set(keys.lookback_progress(lab), cached, ex=limits.LOOK_FORGOTTEN_S)
 
 
 def _cache_checkpoint(lab: str, at: Instant, seq: int, content: bytes) -> None:

@@ -224,7 +224,7 @@ def valkey_argv(binary: str, socket: Path, folder: Path) -> list[str]:
         "--unixsocketperm", "700",
         "--save", "",
         "--appendonly", "no",
-        "--maxmemory", "256mb",
+        "--maxmemory", f"{limits.VALKEY_MB}mb",
         "--maxmemory-policy", "noeviction",
         "--loglevel", "warning",
         # Keep its warnings about kernel memory settings off the terminal. They only matter with persistence.

@@ -55,7 +55,7 @@ Batch = dict[tuple[str, int], dict[str, PendingEntry]]
 
 
 class CachedCheckpoint(msgspec.Struct):
-    """A checkpoint in the form that is cached in Redis."""
+    """A checkpoint apart from its database row."""
 
     seq: int
     at: int
@@ -183,20 +183,8 @@ def _find_existing(labs: list[str], ids: Iterable[str]) -> dict[tuple[str, str],
     return {(lab, id): seq for lab, id, seq in found.values_list("lab_id", "command_id", "seq")}
 
 
-_CACHE_CHECKPOINT = """
-local held = redis.call('HGET', KEYS[1], 'epoch')
-if held and tonumber(held) > tonumber(ARGV[1]) then return 0 end
-redis.call('HSET', KEYS[1], 'epoch', ARGV[1], 'content', ARGV[2])
-return redis.call('EXPIRE', KEYS[1], ARGV[3])
-"""
-
-
 def save_checkpoint(lab: str, epoch: int, seq: int, at: int, content: bytes) -> None:
-    """Save a checkpoint to the database and then to Redis. Raise Fenced if the epoch has changed.
-
-    The database comes first, because a host that takes over increments the epoch and then builds on everything
-    that was stored before.
-    """
+    """Save a checkpoint. Raise Fenced if the epoch has changed."""
     with transaction.atomic():
         owned = models.Lab.objects.filter(id=lab, epoch=epoch)
         if not owned.update(reached=at, engine=ENGINE, state=STATE):
@@ -205,14 +193,6 @@ def save_checkpoint(lab: str, epoch: int, seq: int, at: int, content: bytes) -> 
             lab_id=lab, seq=seq, at=at, state=STATE, engine=ENGINE, content=content
         )
         _prune_checkpoints(lab)
-    client = keys.connection()
-    if len(content) > limits.CACHED_BYTES_MAX:
-        client.delete(keys.checkpoint(lab))
-        return
-    cached = msgspec.msgpack.encode(CachedCheckpoint(seq, at, content, STATE, ENGINE))
-    client.eval(
-        _CACHE_CHECKPOINT, 1, keys.checkpoint(lab), str(epoch), cached, str(limits.FORGET_S)
-    )
 
 
 def _prune_checkpoints(lab: str) -> None:
@@ -232,22 +212,13 @@ def _prune_checkpoints(lab: str) -> None:
 
 def latest_checkpoint(lab: str, head: int | None = None) -> CachedCheckpoint | None:
     """Return the latest checkpoint, ignoring any that is ahead of the journal."""
-    cached = None
-    raw = keys.connection().hget(keys.checkpoint(lab), "content")
-    if raw:
-        cached = msgspec.msgpack.decode(raw, type=CachedCheckpoint)
-        if not cached.can_replay or (head is not None and cached.seq > head):
-            # Fall back to the database, which has this checkpoint or a later one.
-            cached = None
     known = (
         readable_checkpoints(lab)
         if head is None
         else readable_checkpoints(lab).filter(seq__lte=head)
     )
     stored = known.first()
-    if stored is not None and (cached is None or stored.at > cached.at):
-        cached = to_cached_checkpoint(stored)
-    return cached
+    return to_cached_checkpoint(stored) if stored else None
 
 
 def readable_checkpoints(lab: str) -> QuerySet[models.Checkpoint]:

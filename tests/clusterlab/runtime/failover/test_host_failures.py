@@ -393,22 +393,6 @@ def test_a_host_of_an_earlier_epoch_cannot_overwrite_checkpoints(
     assert lab.id not in stale.labs
 
 
-def test_a_checkpoint_that_is_too_large_for_redis_is_read_from_the_database(
-    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    host, lab = hosting
-    persistence.write_checkpoint(host.storage, lab)
-    lab.universe.advance(lab.universe.now + 60_000)
-    monkeypatch.setattr(limits, "CACHED_BYTES_MAX", 1_000)
-
-    persistence.write_checkpoint(host.storage, lab)
-    newest = archive.latest_checkpoint(lab.id)
-
-    assert not keys.connection().exists(keys.checkpoint(lab.id))
-    assert newest is not None
-    assert newest.at == lab.universe.now
-
-
 def test_a_quarantined_lab_has_no_host_and_is_not_requested() -> None:
     from clusterlab.runtime.failover import ownership
 

@@ -338,7 +338,7 @@ def test_a_restore_with_sudo_keeps_the_sites_owner(state: Path, backup: Path) ->
 
 
 def test_only_the_first_start_clears_only_this_sites_keys(state: Path, backup: Path) -> None:
-    redis, ours = keys.connection(), keys.checkpoint("later")
+    redis, ours = keys.connection(), keys.lab_time("later")
     redis.mset({ours: 1, f"other-{ours}": 1, keys.SITE: 1})
     command("restore", backup)
 
