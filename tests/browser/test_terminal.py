@@ -391,9 +391,11 @@ def test_a_pasted_here_document_is_written_whole_or_not_at_all(visit: Visit) -> 
     learner.advance_until_output("301 long.txt")
     clear(learner)
     body = f"{'x' * 7_000}\n" * 3
-    paste(learner.page, f"cat > huge.txt <<END\n{body}END\nls huge.txt\n")
+    paste(learner.page, f"cat > huge.txt <<END\n{body}END\necho later\n")
 
-    learner.advance_until_output("(?s)too large.*No such file")
+    learner.wait_for_output("(?s)too large.*The lines after it didn’t run")
+    learner.enter_command("ls huge.txt")
+    learner.advance_until_output("No such file")
 
 
 def test_a_reloaded_page_returns_to_its_running_command(visit: Visit) -> None:

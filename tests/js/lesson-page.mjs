@@ -34,6 +34,8 @@ const WRITE_MS = 400;
 class Server {
   effects = [];
   canceled = [];
+  /** The terminal lines that the page has asked about. */
+  lines = [];
   lab = 0;
   position = 0;
   isPaused = false;
@@ -81,6 +83,9 @@ class Server {
     if (ask === "session") return { ...this.#sessions.get(session), lines: [], next: 0, exit_code: 0 };
     if (ask === "yaml") return { text: "replicas: 1", version: "1", applies: true };
     if (ask !== "line") return null;
+    this.lines.push(line);
+    if (line.includes("<<EOF") && !line.endsWith("\nEOF")) return { more: "line", delimiter: "EOF" };
+    if (line.split("'").length === 2) return { more: "'", delimiter: "" };
     const argv = line.split(" ");
     return argv[0] === "cut" ? { orders: [{ do: "cut", argv }] } : { argv, waits: argv[0] === "kubectl" };
   }

@@ -32,9 +32,13 @@ interface Options {
   rewinds?: boolean;
 }
 
+type Job<Result> = (turn: Turn) => Promise<Result> | Result;
+
 interface Entry extends Options {
   state: "waiting" | "active" | "aside" | "resuming";
   isOutdated?: boolean;
+  /** The inputs that were entered together with this one, last first. The next one takes over its place. */
+  following: Job<unknown>[];
   start(): void;
   drop(): void;
 }
@@ -47,7 +51,7 @@ export class InputQueue {
   /** How many inputs are on their way, apart from those that wait for a blocked command. */
   get pending(): number {
     this.#revision.watch();
-    return this.#unblocked().length;
+    return this.#unblocked().reduce((sum, { following }) => sum + 1 + following.length, 0);
   }
 
   get isRewinding(): boolean {
@@ -56,11 +60,12 @@ export class InputQueue {
   }
 
   /** Run a job in its turn, which may be before this returns. A slider's move that was replaced resolves to undefined. */
-  add<Result>(job: (turn: Turn) => Promise<Result> | Result, options: Options = {}): Promise<Result | undefined> {
+  add<Result>(job: Job<Result>, options: Options = {}): Promise<Result | undefined> {
     return new Promise((resolve) => {
       const entry: Entry = {
         ...options,
         state: "waiting",
+        following: [],
         start: () => resolve(this.#run(entry, job)),
         drop: () => resolve(undefined),
       };
@@ -73,14 +78,30 @@ export class InputQueue {
     });
   }
 
-  async #run<Result>(entry: Entry, job: (turn: Turn) => Promise<Result> | Result): Promise<Result> {
+  /** Run jobs in order, each in a turn of its own. They share one entry, so a turn costs the same however many wait. */
+  addAll(jobs: Job<unknown>[], lane: object): void {
+    if (!jobs.length) return;
+    this.#latest = this.#entryFor({ lane, following: jobs.toReversed() });
+    this.#entries.push(this.#latest);
+    this.#advance();
+  }
+
+  /** Return an entry for the next of the following inputs. */
+  #entryFor({ lane, following, isOutdated }: Pick<Entry, "lane" | "following" | "isOutdated">): Entry {
+    const job = following.pop()!;
+    const start = () => void this.#run(entry, job);
+    const entry: Entry = { lane, following, isOutdated, state: "waiting", start, drop() {} };
+    return entry;
+  }
+
+  async #run<Result>(entry: Entry, job: Job<Result>): Promise<Result> {
     const id = newInputId();
     let commands = 0;
     const change = (fields: Partial<Entry>) => {
       Object.assign(entry, fields);
       this.#advance();
     };
-    const isLatest = () => this.#latest === entry;
+    const isLatest = () => this.#latest === entry && !entry.following.length;
     if (entry.rewinds)
       for (const earlier of this.#entries.slice(0, this.#entries.indexOf(entry))) earlier.isOutdated = true;
     try {
@@ -98,7 +119,9 @@ export class InputQueue {
         },
       });
     } finally {
-      this.#entries = this.#entries.filter((other) => other !== entry);
+      const next = entry.following.length ? [this.#entryFor(entry)] : [];
+      if (this.#latest === entry) this.#latest = next[0] ?? entry;
+      this.#entries.splice(this.#entries.indexOf(entry), 1, ...next);
       this.#advance();
     }
   }

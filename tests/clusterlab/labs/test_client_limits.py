@@ -23,6 +23,8 @@ def number(name: str, script: str = SOCKET) -> int:
 
 def test_the_page_sends_nothing_that_exceeds_the_servers_limits() -> None:
     assert number("MESSAGE_BYTES_MAX") == limits.MESSAGE_BYTES_MAX
+    shell = (ROOT / "static/js/workspace/terminal/shell.ts").read_text(encoding="utf-8")
+    assert number("QUESTION_BYTES_MAX", shell) == limits.QUESTION_BYTES_MAX
 
 
 def test_the_page_marks_every_lab_command_as_the_simulators() -> None:

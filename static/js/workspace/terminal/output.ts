@@ -18,6 +18,8 @@ type Entry =
 
 /** About 2,000 lines. */
 const SCROLLBACK_CHARS = 200_000;
+/** Laying out the log takes longer with each entry, however short it is. */
+export const ENTRIES_MAX = 2_000;
 /** How much of the scrollback survives a reload. */
 const KEPT_CHARS = 60_000;
 /** A character's width in JetBrains Mono. */
@@ -119,7 +121,7 @@ export class Output {
     this.log.append(added);
     this.#entries.push(entry);
     this.#length += entry.text.length;
-    while (this.#length > SCROLLBACK_CHARS && this.#entries.length > 1) this.#remove(0);
+    while (this.#entries.length > (this.#length > SCROLLBACK_CHARS ? 1 : ENTRIES_MAX)) this.#remove(0);
     if (!this.#isScrollPending) queueMicrotask(() => this.#scroll());
     this.#isScrollPending = true;
   }

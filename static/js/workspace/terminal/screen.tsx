@@ -13,8 +13,6 @@ import styles from "./terminal.module.css";
 
 const STARTS_IN_HANGUL = /^\s*\p{Script=Hangul}/u;
 const touch = matchMedia("(max-width: 700px), (pointer: coarse)");
-/** More lines than this wouldn't fit in one row. */
-const QUEUED_SHOWN_MAX = 10;
 
 interface Handlers {
   press(key: Key): void;
@@ -32,7 +30,7 @@ interface State {
   /** Whether the line continues the previous one. */
   isContinued: boolean;
   waiting?: Command["waiting"];
-  /** The lines that were entered and haven't started. */
+  /** The first lines that were entered and haven't started. */
   queued?: string[];
 }
 
@@ -82,7 +80,7 @@ export class Screen {
         )}
         {queued.length > 0 && (
           <p class={styles.queued} data-queued>
-            {queued.slice(0, QUEUED_SHOWN_MAX).map((text) => `${text} ↵ `)}
+            {queued.map((text) => `${text} ↵ `)}
           </p>
         )}
         {needsLatin && (

@@ -13,7 +13,7 @@ import { explain } from "../editor/files.ts";
 import type { ToolHost } from "../tools.tsx";
 import { type Input, commandKind, splitSimulatorCommands } from "./command-kind.ts";
 import { LINE_MAX } from "./line.ts";
-import type { Tone } from "./output.ts";
+import { ENTRIES_MAX, type Tone } from "./output.ts";
 import type { Screen } from "./screen.tsx";
 import { wrap } from "./wrapping.ts";
 
@@ -25,6 +25,8 @@ const REACTION_MS = 300;
 const BRIEF_MS = 1_500;
 /** Enough to recognize a line that is too long. */
 const REFUSED_SHOWN_CHARS = 80;
+/** The server's limit for a command with its here-documents. */
+const QUESTION_BYTES_MAX = 16_384;
 
 let translate: Translate = (text) => text;
 let loadingTranslator: Promise<unknown> | null = null;
@@ -109,7 +111,7 @@ export class Shell {
   folder = "";
   /** The lines so far of a command that continues on the next line. */
   unfinished = "";
-  /** The text that ends the here-document in `unfinished`, or "". */
+  /** The text that ends the here-document or the quote in `unfinished`, or "". */
   #delimiter = "";
   /** The lines that wait for their turn in the page's input queue. */
   readonly waiting = new Set<Input>();
@@ -162,8 +164,10 @@ export class Shell {
   /** Add lines to the page's input queue. */
   enter(inputs: Input[]): void {
     for (const input of inputs) this.waiting.add(input);
-    for (const input of inputs)
-      this.host.lab.inputs.add(async (turn) => this.waiting.delete(input) && this.run(input, turn), { lane: this });
+    const jobs = inputs.map((input) => async (turn: Turn) => {
+      if (this.waiting.delete(input) && (await this.run(input, turn))) this.#takeInertLines();
+    });
+    this.host.lab.inputs.addAll(jobs, this);
     this.onChange();
   }
 
@@ -221,23 +225,52 @@ export class Shell {
     this.host.listener?.cleared();
   }
 
-  /** The lines that were pasted with a refused one may be the rest of its here-document, so they can't run either. */
+  /** Whether a line has no effect yet: it's blank, a comment, or in the middle of a here-document or a quote. */
+  #isInert(text: string): boolean {
+    return this.unfinished ? !text.includes(this.#delimiter) : /^\s*(#|$)/.test(text);
+  }
+
+  /** Take the next waiting lines together while they're inert. One by one, each would lay out the page again. */
+  #takeInertLines(): void {
+    const lines: string[] = [];
+    for (const input of this.waiting) {
+      if (!input.isTyped || input.text.length > LINE_MAX || !this.#isInert(input.text)) break;
+      this.waiting.delete(input);
+      lines.push(input.text);
+    }
+    if (!lines.length) return;
+    if (this.unfinished) this.unfinished = [this.unfinished, ...lines].join("\n");
+    const size = new TextEncoder().encode(this.unfinished).length;
+    if (size > QUESTION_BYTES_MAX) {
+      const params = { size_bytes: size, limit_bytes: QUESTION_BYTES_MAX };
+      this.screen.print(because({ key: "message-too-large", params }), "error");
+      return this.#dropWaitingLines();
+    }
+    for (const text of lines.slice(-ENTRIES_MAX)) this.screen.echo(this.prompt, text);
+    this.onChange();
+  }
+
   #refuse(text: string): false {
-    const { screen, waiting } = this;
-    screen.echo(this.prompt, `${text.slice(0, REFUSED_SHOWN_CHARS)}…`);
-    screen.print(
+    this.screen.echo(this.prompt, `${text.slice(0, REFUSED_SHOWN_CHARS)}…`);
+    this.screen.print(
       t("This line didn’t run, because it has {n} characters and the limit is {limit}. Put long text in a file.", {
         n: number(text.length),
         limit: number(LINE_MAX),
       }),
       "error",
     );
+    this.#dropWaitingLines();
+    return false;
+  }
+
+  /** The lines that were pasted with a refused one may be the rest of its here-document, so they can't run either. */
+  #dropWaitingLines(): void {
+    const { screen, waiting } = this;
     if ([...waiting].some((each) => each.text)) screen.print(t("The lines after it didn’t run either."), "muted");
     waiting.clear();
     this.unfinished = "";
     this.#status = 1;
     this.onChange();
-    return false;
   }
 
   #setRunning(command: Command | null): void {
@@ -278,6 +311,7 @@ export class Shell {
       // Continuing without this line would run a different command.
       this.unfinished = "";
       this.#print(command, explain(problem) || String(problem), command.isLeftBehind ? "muted" : "error");
+      if (problem?.reason?.key === "message-too-large") this.#dropWaitingLines();
       return true;
     });
     if (this.running !== command) return false;
@@ -301,10 +335,8 @@ export class Shell {
   async #execute(command: Command, line: string): Promise<boolean> {
     const { host } = this;
     if (line === "clear") this.clear();
-    if (!line || line === "clear" || (!this.unfinished && line.startsWith("#"))) return false;
-    // A pasted manifest would otherwise cost a round trip for each line.
-    if (this.unfinished && !line.includes(this.#delimiter, this.unfinished.length)) {
-      this.unfinished = line;
+    if (line === "clear" || this.#isInert(line.slice(this.unfinished.length))) {
+      this.unfinished &&= line;
       return false;
     }
     if (this.remote && /^(exit|logout)\b/.test(line)) return this.#exit(command, this.remote);
@@ -323,7 +355,7 @@ export class Shell {
     const { more, edit, enters } = response;
     // A quote that is left open is an error when it's typed, but continues when it's pasted.
     this.unfinished = more === "line" || (more && (this.unfinished || this.waiting.size)) ? line : "";
-    this.#delimiter = response.delimiter ?? "";
+    this.#delimiter = response.delimiter || (more !== "line" && more) || "";
     if (this.unfinished) return false;
     command.editsObject = edit !== undefined && edit.kind !== "File";
     command.isReadOnly = !(this.remote || response.waits || response.records || response.orders || edit || enters);

@@ -27,6 +27,8 @@ import { type Command, Shell } from "./shell.ts";
 
 const HISTORY_KEY = "clusterlab.history";
 const COMPLETIONS_MAX = 60;
+/** More lines than this wouldn't fit in one row. */
+const QUEUED_SHOWN_MAX = 10;
 
 interface ControlOptions extends Pick<ToolHost, "ran"> {
   /** Printed in place of the lines that nobody would type. */
@@ -245,6 +247,12 @@ export class Terminal {
     this.screen.echo(this.shell.prompt, this.line.text + suffix);
   }
 
+  #firstQueued(): string[] {
+    const lines = [];
+    for (const { text } of this.shell.waiting) if (text && lines.push(text) === QUEUED_SHOWN_MAX) break;
+    return lines;
+  }
+
   #draw(): void {
     const {
       line,
@@ -258,7 +266,7 @@ export class Terminal {
       isSearching: Boolean(searchPrompt),
       isContinued: Boolean(unfinished),
       waiting: running?.waiting,
-      queued: [...this.shell.waiting].map(({ text }) => text).filter(Boolean),
+      queued: this.#firstQueued(),
     });
     if (!running)
       this.host.listener?.typed(unfinished ? `${unfinished}\n${line.text}` : line.text, remote?.prompt ?? "");
