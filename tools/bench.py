@@ -40,6 +40,7 @@ from tools import (
     bench_lessons,
     bench_overload,
     bench_pages,
+    bench_paste,
     bench_scale,
     bench_server,
     bench_tries,
@@ -375,6 +376,12 @@ def page() -> list[Row]:
 def drawing() -> list[Row]:
     """Measure how smoothly a slow computer draws a node failure."""
     return list(bench_pages.measure_frame_time(make_row))
+
+
+@bench
+def paste() -> list[Row]:
+    """Measure what a long paste costs the page."""
+    return list(bench_paste.measure_pastes(make_row))
 
 
 @bench

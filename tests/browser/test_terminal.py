@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.browser_site import update_latest
+from tests.support.browser.clipboard import paste
 from tests.support.browser.visitor import PHONE, Visit, Visitor, open_terminal
 
 pytestmark = pytest.mark.slow
@@ -30,18 +31,6 @@ def clear(learner: Visitor) -> None:
     learner.enter_command("clear")
     expect(learner.page.get_by_role("log")).to_have_text("")
     learner.wait_for_prompt()
-
-
-def paste(page: Page, text: str) -> None:
-    """Paste text without using the system clipboard."""
-    page.locator("#terminal textarea").evaluate(
-        """(target, text) => {
-          const clipboardData = new DataTransfer();
-          clipboardData.setData("text/plain", text);
-          target.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-        }""",
-        text,
-    )
 
 
 def swipe(page: Page, target: Locator, down: int) -> None:
@@ -396,6 +385,19 @@ def test_a_pasted_here_document_is_written_whole_or_not_at_all(visit: Visit) -> 
     learner.wait_for_output("(?s)too large.*The lines after it didn’t run")
     learner.enter_command("ls huge.txt")
     learner.advance_until_output("No such file")
+
+
+def test_a_long_paste_is_not_laid_out_line_by_line(visit: Visit) -> None:
+    learner = open_terminal(visit)
+    devtools = learner.page.context.new_cdp_session(learner.page)
+    devtools.send("Performance.enable")
+    body = "".join(f"line {number}\n" for number in range(1_000))
+
+    paste(learner.page, f"wc -l <<END\n{body}END\n")
+
+    learner.wait_for_output(r"END\s+1000")
+    metrics = devtools.send("Performance.getMetrics")["metrics"]
+    assert next(each["value"] for each in metrics if each["name"] == "LayoutCount") < 500
 
 
 def test_a_reloaded_page_returns_to_its_running_command(visit: Visit) -> None:

@@ -19,6 +19,8 @@ LEGACY = (lint_js.FOLDER / "legacy.txt").read_text().split()
         ("static/js/new.tsx", "export const a: any = 1;", "no-explicit-any"),
         ("static/js/pages/lesson/types.ts", 'export type * from "./player.ts";', "import-cycles"),
         ("static/js/pages/lesson/new.ts", 'export type * from "./player.ts";', None),
+        ("static/js/pages/new.ts", 'fetch("/");', "core/requests.ts"),
+        (LEGACY[0], 'window.fetch("/");', "core/requests.ts"),
         (LEGACY[0], "missing(); function (", "Parsing error"),
         (LEGACY[0], "missing();", None),
     ],

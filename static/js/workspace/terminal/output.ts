@@ -75,6 +75,8 @@ export class Output {
   #evidence: Range | null = null;
   #isFollowing = true;
   #isScrollPending = false;
+  /** Scrolling lays out the page, so entries that are added together share one scroll. */
+  #returnsLeft = false;
   #scrolledTo = 0;
 
   constructor() {
@@ -107,7 +109,7 @@ export class Output {
     const added = this.#format(entry);
     this.#evidence = null;
     this.#speech.send();
-    if (entry.kind !== "output") this.log.scrollLeft = 0;
+    this.#returnsLeft ||= entry.kind !== "output";
     if (entry.kind === "command" || entry.kind === "note") {
       this.#command?.classList.remove(styles.pinned);
       this.#command = added;
@@ -266,7 +268,8 @@ export class Output {
   }
 
   #scroll(): void {
-    this.#isScrollPending = false;
+    if (this.#returnsLeft) this.log.scrollLeft = 0;
+    this.#isScrollPending = this.#returnsLeft = false;
     const isPinned = this.#pinCommand();
     if (!this.#isFollowing) return;
     // While the command sticks to the top, its offset is the scroll position.
