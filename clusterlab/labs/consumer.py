@@ -30,9 +30,9 @@ from clusterlab.labs.hub import LabFeed, get_hub
 from clusterlab.labs.link_checks import build_farewell
 from clusterlab.labs.protected_frames import without_causes
 from clusterlab.labs.protocol import (
-    QuestionTooLarge,
     build_host_message,
     check_no_diagnosis,
+    check_question_size,
     check_terminal_only,
     id_of,
     message_bucket,
@@ -172,6 +172,7 @@ class LabConsumer(SequentialConsumer):
         try:
             message = parse_frame(text_data, bytes_data)
             id = id_of(message)
+            check_question_size(message, text_data, bytes_data)
             if not has_token:
                 raise Refused("too-frequent")
             if "ack" in message:
@@ -182,8 +183,6 @@ class LabConsumer(SequentialConsumer):
                 await self._resume(message.get("hello"))
                 return
             await self._forward(message, id)
-        except QuestionTooLarge as refused:
-            await self._refuse_one_more(refused.id, refused.reason)
         except Refused as refused:
             await self._refuse_one_more(id, refused.reason)
         except mailbox.InboxFull:

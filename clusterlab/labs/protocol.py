@@ -27,20 +27,10 @@ PLAIN_QUERIES = (
 """The queries that a protected lab answers. They report what's there, and not what's wrong with it."""
 
 
-class QuestionTooLarge(Refused):
-    """Carries the message's ID, without which the page would keep waiting for a response."""
-
-    def __init__(self, id: str, size: int) -> None:
-        super().__init__(
-            "message-too-large", size_bytes=size, limit_bytes=limits.QUESTION_BYTES_MAX
-        )
-        self.id = id
-
-
 def id_of(message: dict[str, Any]) -> str:
     """Return the ID that a response to the message carries, or ""."""
     id = message.get("id", "")
-    return id if isinstance(id, str) else ""
+    return id[: limits.ID_LENGTH_MAX] if isinstance(id, str) else ""
 
 
 def parse_frame(text: str | None, raw: bytes | None) -> dict[str, Any]:
@@ -56,9 +46,14 @@ def parse_frame(text: str | None, raw: bytes | None) -> dict[str, Any]:
         raise Refused("message-malformed") from None
     if not isinstance(message, dict) or (b"\\u0000" in content and _has_nul(message)):
         raise Refused("message-malformed")
-    if message.get("do") not in WITH_FILES and len(content) > limits.QUESTION_BYTES_MAX:
-        raise QuestionTooLarge(id_of(message)[: limits.ID_LENGTH_MAX], len(content))
     return message
+
+
+def check_question_size(message: dict[str, Any], text: str | None, raw: bytes | None) -> None:
+    """Raise Refused if a message without manifests is too large. Read its ID first, or the page would keep waiting."""
+    size = len(text.encode() if text is not None else raw or b"")
+    if message.get("do") not in WITH_FILES and size > limits.QUESTION_BYTES_MAX:
+        raise Refused("message-too-large", size_bytes=size, limit_bytes=limits.QUESTION_BYTES_MAX)
 
 
 def _has_nul(message: Any) -> bool:

@@ -18,7 +18,7 @@ from clusterlab.classroom.screens import snapshots
 from clusterlab.classroom.screens.broadcast import ScreenGroup, get_screen_group
 from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import BACKEND_UNAVAILABLE, NOT_FOUND, TOO_MANY_REFUSALS
-from clusterlab.labs.protocol import message_bucket, parse_frame
+from clusterlab.labs.protocol import check_question_size, id_of, message_bucket, parse_frame
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
 from simulation.kernel.reasons import Reason, Refused
@@ -90,7 +90,8 @@ class ClassConsumer(SequentialConsumer):
         id = ""
         try:
             fields = parse_frame(text_data, bytes_data)
-            id = fields["id"] if isinstance(fields.get("id"), str) else ""
+            id = id_of(fields)
+            check_question_size(fields, text_data, bytes_data)
             await self._do(fields, id)
             self.refused = 0
         except Refused as refused:

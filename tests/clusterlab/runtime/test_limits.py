@@ -631,9 +631,10 @@ def test_only_a_command_with_manifests_may_be_large(
 
     if is_taken:
         assert protocol.parse_frame(text, None) == message
+        protocol.check_question_size(message, text, None)
         return
     with pytest.raises(Refused) as refused:
-        protocol.parse_frame(text, None)
+        protocol.check_question_size(protocol.parse_frame(text, None), text, None)
     assert refused.value.reason.key == "message-too-large"
     assert refused.value.reason.params["limit_bytes"] in (
         web_limits.QUESTION_BYTES_MAX,

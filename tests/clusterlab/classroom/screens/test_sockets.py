@@ -11,6 +11,7 @@ from django.db import connection, connections
 from clusterlab.accounts.models import Person
 from clusterlab.asgi import application
 from clusterlab.classroom.models import Classroom, Member
+from clusterlab.labs.limits import QUESTION_BYTES_MAX
 from tests.support.server.classroom import DEMO, Hall, an_instructor, heard
 from tests.support.server.sockets import Socket
 
@@ -56,6 +57,19 @@ async def test_a_question_that_could_not_be_stored_is_accepted_when_it_is_resent
 
     assert (await heard(socket, "refused", "done"))["t"] == "done"
     assert (await Member.objects.aget()).asks == "Why is pay still Running?"
+    await socket.disconnect()
+
+
+async def test_a_question_that_is_too_large_is_refused_by_its_id() -> None:
+    room, cookie = await sync_to_async(a_learner)()
+    headers = [(b"origin", b"http://localhost"), (b"cookie", cookie.encode())]
+    socket = Socket(application, f"/ws/class/{room.id}?as=learner", headers=headers)
+    assert (await socket.connect())[0]
+
+    await socket.send_json_to({"do": "hand", "text": "x" * QUESTION_BYTES_MAX, "id": "h1"})
+
+    refusal = await heard(socket, "refused", "done")
+    assert (refusal["id"], refusal["reason"]["key"]) == ("h1", "message-too-large")
     await socket.disconnect()
 
 
