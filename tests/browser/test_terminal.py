@@ -382,7 +382,7 @@ def test_a_pasted_here_document_is_written_whole_or_not_at_all(visit: Visit) -> 
     body = f"{'x' * 7_000}\n" * 3
     paste(learner.page, f"cat > huge.txt <<END\n{body}END\necho later\n")
 
-    learner.wait_for_output("(?s)too large.*The lines after it didn’t run")
+    learner.wait_for_output(r"too large.*\s+The lines after it didn’t run")
     learner.enter_command("ls huge.txt")
     learner.advance_until_output("No such file")
 
