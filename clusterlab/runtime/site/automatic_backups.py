@@ -30,7 +30,6 @@ FOLDER = "backups"
 NIGHTLY, BEFORE_UPDATE = "nightly-", "before-update-"
 PARTIAL = ".partial-"
 UNFINISHED_UPDATE = ".unfinished-update"
-FAILURE_KEY = f"{keys.prefix()}backup-failure"
 NIGHT = timedelta(hours=3)
 """The time of day at which the next nightly backup becomes due."""
 LOCAL_ZONE = Path("/etc/localtime")
@@ -58,9 +57,9 @@ def back_up_nightly() -> None:
     except BackupFailed as problem:
         log.error("The nightly backup failed, and will be tried again: %s", problem)
         # Redis still works when the disk is full.
-        keys.connection().set(FAILURE_KEY, str(problem), ex=limits.BACKUP_FAILURE_SHOWN_S)
+        keys.connection().set(keys.BACKUP_FAILURE, str(problem), ex=limits.BACKUP_FAILURE_SHOWN_S)
     else:
-        keys.connection().delete(FAILURE_KEY)
+        keys.connection().delete(keys.BACKUP_FAILURE)
 
 
 def latest_nightly(state: Path) -> Path | None:
@@ -70,7 +69,7 @@ def latest_nightly(state: Path) -> Path | None:
 
 def read_failure() -> str:
     """Return why the latest try at a nightly backup failed, or an empty string if it didn't."""
-    return (keys.connection().get(FAILURE_KEY) or b"").decode()
+    return (keys.connection().get(keys.BACKUP_FAILURE) or b"").decode()
 
 
 def back_up_before_update(state: Path) -> Path:
