@@ -122,7 +122,9 @@ def test_the_same_command_twice_in_one_turn_is_written_once_and_answered_twice(
 ) -> None:
     taken, lab = hosting
     replies: list[Any] = []
-    monkeypatch.setattr(publisher, "encode_message", lambda lab, content: replies.append(content))
+    monkeypatch.setattr(
+        publisher, "encode_message", lambda lab, content, mask=None: replies.append(content)
+    )
     monkeypatch.setattr(publisher, "publish", lambda *_: None)
     post(lab.id, command("c1", socket="old"))
     post(lab.id, command("c1", socket="new"))
@@ -139,7 +141,9 @@ def test_a_refused_command_that_is_sent_again_is_refused_again_even_by_a_thawed_
 ) -> None:
     taken, lab = hosting
     replies: list[Any] = []
-    monkeypatch.setattr(publisher, "encode_message", lambda lab, content: replies.append(content))
+    monkeypatch.setattr(
+        publisher, "encode_message", lambda lab, content, mask=None: replies.append(content)
+    )
     monkeypatch.setattr(publisher, "publish", lambda *_: None)
     senseless = {"do": "power-on", "node": "worker-1"}
     for _ in range(2):
