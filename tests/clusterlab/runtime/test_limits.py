@@ -36,7 +36,6 @@ from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.units import HOUR, MINUTE, SECOND
 from simulation.lab import commands
 from simulation.lab.countdowns import Countdown
-from simulation.lab.genesis import ENGINE, STATE
 from tests.support.server.fake_clock import FakeClock
 from tests.support.server.hosts import a_hosted_lab
 from tests.support.server.running import ROOT, wait_until
@@ -560,11 +559,7 @@ def test_a_checkpoint_that_is_ahead_of_the_journal_is_ignored() -> None:
     host, hosted = a_hosted_lab()
     persistence.write_checkpoint(host.storage, hosted)
     row = Lab.objects.get(id=hosted.id)
-    ahead = archive.CachedCheckpoint(
-        row.head + 1, hosted.universe.now + MINUTE, b"never", STATE, ENGINE
-    )
-    raw = msgspec.msgpack.encode(ahead)
-    keys.connection().hset(keys.checkpoint(hosted.id), "content", raw)
+    archive.save_checkpoint(row.id, row.epoch, row.head + 1, hosted.universe.now + MINUTE, b"never")
 
     restored = archive.restore(row).universe
 
