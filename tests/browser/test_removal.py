@@ -44,7 +44,7 @@ def test_open_screens_switch_to_the_new_links(visit, site):
     expect(student).not_to_have_url(old_url)
     expect(student.locator('[data-kind=Pod][data-key="default/hello"]').first).to_be_attached()
     console.close()
-    follow(people, "Issue new links for everyone")
+    people.get_by_text("Issue new links for everyone").click()
     check_on_a_phone(instructor)
     press(people, "Replace all links")
     expect(people.get_by_text("The old links no longer work")).to_be_visible()
