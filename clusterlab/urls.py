@@ -22,8 +22,6 @@ from clusterlab.labs import views
 from clusterlab.labs.first_frame import first_frame
 from clusterlab.lessons.pages import stills
 from clusterlab.lessons.views import lessons, preview, project_download, review
-from clusterlab.loop import survival
-from clusterlab.loop import views as loop
 from clusterlab.manual.views import manual
 from clusterlab.monitoring.status_page import site_status
 from clusterlab.practice.exam_guard import (
@@ -33,7 +31,9 @@ from clusterlab.practice.exam_guard import (
     LESSON_PAGE,
     LESSON_START,
 )
+from clusterlab.practice.survival import tries
 from clusterlab.trace.views import trace
+from clusterlab.why import views as why
 
 urlpatterns = [
     CLOSED_POST.path("", lessons.landing, name="landing"),
@@ -63,9 +63,9 @@ urlpatterns = [
         "lab/<str:lab_id>/chaos/<str:id>/<int:number>", chaos.recording, name="chaos-recording"
     ),
     TRACE.path("lab/<str:lab_id>/trace/<int:entry>/<int:at>", trace, name="trace"),
-    TRACE.path("lab/<str:lab_id>/why", loop.why, name="why"),
-    TRACE.path("lab/<str:lab_id>/rematch", loop.rematch, name="rematch"),
-    IN_VIEW.path("tasks/attempts/<str:id>/<int:number>/play", survival.play, name="attempt-play"),
+    TRACE.path("lab/<str:lab_id>/why", why.why, name="why"),
+    TRACE.path("lab/<str:lab_id>/rematch", why.rematch, name="rematch"),
+    IN_VIEW.path("tasks/attempts/<str:id>/<int:number>/play", tries.play, name="attempt-play"),
     CLOSED_POST.path("lab/<str:lab_id>/what-if", chaos.what_if, name="what-if"),
     LESSON.path("lab/<str:lab_id>/shop.zip", project_download.download, name="project-download"),
     KUBECONFIG.path(

@@ -109,3 +109,19 @@ KEY_USE_PRECISION_S = 60
 
 TIMED_CLICKS_MAX = 2_000
 """Clicks that a web process times at once for the metrics. Some never get a reply, so it forgets the oldest."""
+
+OUTAGE_JOBS_PER_HOUR = 240
+"""Stories, rematches and tries that one link, or one learner in survival, can ask for."""
+
+OUTAGE_RESULT_KEPT_S = 600
+"""A result only has to last until its page fetches it."""
+
+RESULT_WAIT_S = 0.6
+RESULT_POLL_S = 0.01
+"""How long a request for Why? may wait for its result, and how often it looks. A small lab's story takes less."""
+
+OPENING_KEPT_S = 14 * 86_400
+"""How long a survival level's opening is shared. An instructor may try the level a week before the class."""
+
+OPENINGS_KEPT_MAX = 256
+"""The bundled levels need 32. A day of the week has one for each shop that learners bring, and dials make few."""

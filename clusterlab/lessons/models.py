@@ -47,7 +47,7 @@ class Run(models.Model):
     """The edition of its lesson that the run follows (content/lessons/archive.py)."""
     challenge = models.JSONField(default=dict, db_default={})
     """The attempt at the lesson's challenge (runs/challenge.py)."""
-    job = models.JSONField(default=dict, db_default={})
+    awaited = models.JSONField(default=dict, db_default={}, db_column="job")
     """What a worker is doing for this run (runs/job_queue.py)."""
     last_action = models.CharField(max_length=64, default="", blank=True, db_default="")
     """The ID of the latest action that had one. A page resends an action whose response was lost."""

@@ -11,7 +11,7 @@ from django.db import transaction
 from clusterlab.content.alerts.judge import RECOVERS_WITHIN
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE
-from clusterlab.loop import results
+from clusterlab.labs import results
 from clusterlab.on_call import limits
 from clusterlab.on_call.effects import read_history
 from clusterlab.on_call.models import Investigation

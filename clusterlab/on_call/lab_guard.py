@@ -11,9 +11,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext
 
+from clusterlab.labs import results
 from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.views import check_graded
-from clusterlab.loop import results
 from clusterlab.on_call.models import Investigation
 from clusterlab.runtime.models import ID_PATTERN, Link
 

@@ -12,7 +12,7 @@ from clusterlab.content.alerts.subjects import Printout
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE
-from clusterlab.loop import results
+from clusterlab.labs import results
 from clusterlab.on_call.effects import count_failures, read_history
 from clusterlab.on_call.excerpts import shorten
 from clusterlab.on_call.models import Investigation

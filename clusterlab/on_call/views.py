@@ -24,10 +24,10 @@ from clusterlab.content.alerts.registry import (
 from clusterlab.content.variants import SEEDS
 from clusterlab.disclosure import withheld_from
 from clusterlab.jobs.models import Job
+from clusterlab.labs import results
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.limits import LESSON_LABS_PER_HOUR
 from clusterlab.labs.translations import UnicodeJSONEncoder
-from clusterlab.loop import results
 from clusterlab.on_call import (
     actions,
     catalog,

@@ -13,4 +13,4 @@ class PracticeConfig(AppConfig):
     def ready(self) -> None:
         """Import the modules that register themselves."""
         import_module("clusterlab.practice.survival_path")
-        import_module("clusterlab.practice.survival_kind")
+        import_module("clusterlab.practice.survival.kind")

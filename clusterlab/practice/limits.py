@@ -42,3 +42,6 @@ RECENT_TASKS = 10
 
 SUBMIT_PAUSE_S = 0.03
 """How long SQLite is left to other processes after each submission."""
+
+LEVEL_MOVE_BYTES_MAX = 4_000
+"""A request from a survival level's stage, which is stored with its job. The page's have about 300 bytes."""

@@ -7,7 +7,7 @@ from clusterlab.content.tasks.level import Disaster, LevelTry
 from clusterlab.content.tasks.shop_file import with_shop
 from clusterlab.practice.kinds import Opened, register, restrict
 from clusterlab.practice.models import AttemptTask
-from clusterlab.practice.survival_kind import Survival
+from clusterlab.practice.survival.kind import Survival
 from clusterlab.series import next_steps, receipts, salvage, workspace
 from clusterlab.series.catalog import WEEK, find_step
 from simulation.kernel.records import Json

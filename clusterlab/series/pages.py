@@ -18,9 +18,9 @@ from clusterlab.content.tasks.shop_file import SHOP_FILE, merge_manifests, with_
 from clusterlab.content.week import registry, shops
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE, Job
+from clusterlab.labs import results
 from clusterlab.labs.first_frame import take_frame
 from clusterlab.lessons.pages.next_steps import choose_next_step
-from clusterlab.loop import results
 from clusterlab.runtime.labs import forks, lifecycle
 from clusterlab.series import next_steps, progress, salvage
 from clusterlab.series.catalog import WEEK, Step, find_step
@@ -129,7 +129,7 @@ def frame(request: HttpRequest) -> HttpResponse:
     return results.respond(owner, (draw_shop.name, ENGINE, day.name, digest), enqueue)
 
 
-@job("loop.draw_shop", INTERACTIVE)
+@job("series.draw_shop", INTERACTIVE)
 def draw_shop(name: str, day_name: str, text: str, language: str) -> None:
     """Publish a frame of a shop on a normal day."""
 

@@ -10,8 +10,8 @@ from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.content.week.registry import all_days
 from clusterlab.content.week.schema import Day
 from clusterlab.content.week.shops import list_new_lines
-from clusterlab.loop.survival_report import describe_result
 from clusterlab.practice.models import AttemptTask
+from clusterlab.practice.survival.report import describe_result
 from clusterlab.series import salvage
 from clusterlab.series.shop_text import combine
 from simulation.kernel.records import Json

@@ -12,9 +12,10 @@ from clusterlab.courses import dates
 from clusterlab.courses.models import FOR_GRADE
 from clusterlab.jobs import worker
 from clusterlab.jobs.models import GRADING, HEAVY, INTERACTIVE, TRIES, Job
-from clusterlab.loop import limits, survival
+from clusterlab.labs import limits
 from clusterlab.practice import selection
 from clusterlab.practice.models import GRADED, AttemptTask
+from clusterlab.practice.survival import tries
 from clusterlab.runtime.models import JournalEntry
 from simulation.projection.frame import CAUSE_TABLES
 from tests.support.server.assignments import Learner
@@ -88,7 +89,7 @@ def test_no_bundled_level_starts_differently_on_another_day(clock):
 
     def identify_openings():
         rows = [Candidate(task=each).open().row for each in levels]
-        return [survival._identify_opening(each, False) for each in rows]
+        return [tries._identify_opening(each, False) for each in rows]
 
     today = identify_openings()
     clock.advance(100_000)
@@ -104,7 +105,7 @@ def test_an_opening_isnt_shared_across_levels_languages_engines_or_protection(mo
     korean = Candidate(task=FIRST, client=Client(headers={"accept-language": "ko"})).open()
     assert post(korean, do="opening").status_code == 202
     with monkeypatch.context() as patch:
-        patch.setattr(survival, "ENGINE", survival.ENGINE + 1)
+        patch.setattr(tries, "ENGINE", tries.ENGINE + 1)
         assert post(learner, do="opening").status_code == 202
     assert post(learner, do="opening").status_code == 200
     Learner(purpose=FOR_GRADE, graded_since=dates.now(), items=[FIRST])
@@ -125,7 +126,7 @@ def test_an_opening_survives_the_deletion_of_the_attempt_that_asked_first():
     first, second = (Candidate(task=FIRST).open() for _ in range(2))
     for each in (first, second):
         post(each, do="opening")
-    assert Job.objects.filter(task=survival.work.name).count() == 1
+    assert Job.objects.filter(task=tries.work.name).count() == 1
 
     AttemptTask.objects.filter(attempt=first.id).delete()
     run_jobs("tasks")

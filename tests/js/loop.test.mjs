@@ -6,7 +6,7 @@ import { fakeBrowser } from "./fake-browser.mjs";
 globalThis.matchMedia = () => ({ matches: false });
 globalThis.MutationObserver = class { observe() {} };
 const { InputQueue } = await import("../../static/js/core/input-queue.ts");
-const { Loop } = await import("../../static/js/workspace/loop/loop.ts");
+const { Loop } = await import("../../static/js/workspace/why/loop.ts");
 
 /** Press Why? on a caption, with the server's response, and return what the page did. */
 async function pressWhy(context, caption, response, view, meanwhile = () => {}) {

@@ -1,6 +1,6 @@
 // The laws for the steps of Why?. A step has the truth at its own moment, and `before` has the truth before its story's action.
 
-import { phaseLengths } from "../../static/js/workspace/loop/phase-lengths.ts";
+import { phaseLengths } from "../../static/js/workspace/why/phase-lengths.ts";
 import { RATE_MIN, controllersOf, countVoters, isCalledBy, isCutOffFromDns, isDown, isSilent, judgeSentence, majorityOf, podsOf, responds, total, undoOf, votersOf } from "./claims.mjs";
 
 const STEPS_MAX = 7;

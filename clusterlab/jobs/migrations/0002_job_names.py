@@ -5,7 +5,12 @@ from typing import Any
 
 from django.db import migrations
 
-NAMES = {"practice.grade_next": "practice.grade", "outages.work": "why.replay"}
+NAMES = {
+    "loop.draw_shop": "series.draw_shop",
+    "loop.survival": "practice.try",
+    "outages.work": "why.replay",
+    "practice.grade_next": "practice.grade",
+}
 
 
 def update_jobs(apps: Any, _: Any) -> None:

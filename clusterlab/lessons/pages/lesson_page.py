@@ -260,7 +260,9 @@ def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "challenge": challenge_page.describe_challenge(run, lesson, language),
         "pieces": builder.describe_pieces(run, lesson),
         "job": job_queue.blocking(run),
-        "job_error": "" if run.job.get("kind") == job_queue.FORECAST else run.job.get("error", ""),
+        "job_error": ""
+        if run.awaited.get("kind") == job_queue.FORECAST
+        else run.awaited.get("error", ""),
         "forecasting": job_queue.pending(run) == job_queue.FORECAST,
         "dead_end": progress.is_at_dead_end(run),
         "done": not run.step,

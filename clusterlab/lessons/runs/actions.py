@@ -355,7 +355,7 @@ def _escape(run: Run, lesson: Lesson, step: Step, act: Action) -> None:
         following
         and set(phases[phases.index(run.phase) :]) & set(ACTIVE_PHASES)
         and not (following.start or following.challenge or following.optional != step.optional)
-        and run.job.get("subject") != following.id
+        and run.awaited.get("subject") != following.id
     ):
         job_queue.request(run, job_queue.REBUILD, following.id)
     else:

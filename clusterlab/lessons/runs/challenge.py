@@ -196,7 +196,7 @@ def played_checks(task: Task, grade: Grade) -> list[str]:
 def tested_moment(run: Run, includes_running: bool) -> tuple[str, str]:
     """Return the lab and the pin of the latest test. With `includes_running`, that test may be unfinished."""
     if includes_running and run.link and job_queue.pending(run) == job_queue.TEST:
-        return run.link.lab_id, run.job["subject"]
+        return run.link.lab_id, run.awaited["subject"]
     return get_attempt(run).tested
 
 

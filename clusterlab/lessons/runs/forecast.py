@@ -39,9 +39,9 @@ def request(run: Run, step: Step) -> None:
 
 def is_outdated(run: Run) -> bool:
     """Return whether the lab has changed since its forecast, as it can through a real kubectl or a fault."""
-    if run.link is None or "seen" not in run.job:
+    if run.link is None or "seen" not in run.awaited:
         return False
-    entries = run.link.lab.journal.filter(seq__gt=run.job["seen"])
+    entries = run.link.lab.journal.filter(seq__gt=run.awaited["seen"])
     return bool(entries.exclude(command__do__in=("visit", *forks.NOT_CHANGES)).exists())
 
 

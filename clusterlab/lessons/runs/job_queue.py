@@ -1,4 +1,4 @@
-"""Asks a worker for the slow parts of a run (jobs.py). A run has one job at a time, stored in `Run.job`."""
+"""Asks a worker for the slow parts of a run (jobs.py). A run has one job at a time, stored in `Run.awaited`."""
 
 import secrets
 
@@ -15,13 +15,13 @@ TASK_NAME = "lessons.work"
 
 def request(run: Run, kind: str, subject: str = "") -> None:
     """Give a run a job, in place of the one that it has."""
-    run.job = {"id": secrets.token_hex(8), "kind": kind, "subject": subject}
+    run.awaited = {"id": secrets.token_hex(8), "kind": kind, "subject": subject}
     queue_if_due(run)
 
 
 def pending(run: Run) -> str:
     """Return the kind of job that a run is waiting for, or ""."""
-    return "" if "error" in run.job else str(run.job.get("kind", ""))
+    return "" if "error" in run.awaited else str(run.awaited.get("kind", ""))
 
 
 def blocking(run: Run) -> str:
@@ -38,7 +38,7 @@ def is_due(run: Run) -> bool:
     """Return whether a run waits for a job that isn't in the queue."""
     if not pending(run) or is_held(run):
         return False
-    job = queues.find(run.job["id"])
+    job = queues.find(run.awaited["id"])
     return job is None or bool(job.error)
 
 
@@ -46,10 +46,10 @@ def queue_if_due(run: Run) -> None:
     """Queue a run's job, or report that the workers have given up on it."""
     if not pending(run) or is_held(run):
         return
-    id, kind = run.job["id"], run.job["kind"]
+    id, kind = run.awaited["id"], run.awaited["kind"]
     if job := queues.find(id):
         if job.error:
-            run.job = run.job | {"error": "failed"}
+            run.awaited = run.awaited | {"error": "failed"}
         return
     # Opening a lab is quick, and nobody waits for a forecast.
     priority = {OPEN: -1, FORECAST: 1}.get(kind, 0)

@@ -53,7 +53,7 @@ Apply = Callable[[Run], None]
 @job(job_queue.TASK_NAME, INTERACTIVE)
 def work(run_id: int, job_id: str) -> object:
     """Do a run's job. If the learner has moved on in the meantime, its result is dropped."""
-    waiting = Run.objects.filter(pk=run_id, job__id=job_id)
+    waiting = Run.objects.filter(pk=run_id, awaited__id=job_id)
     run = waiting.first()
     if run is None or not (kind := job_queue.pending(run)):
         return None
@@ -67,11 +67,11 @@ def work(run_id: int, job_id: str) -> object:
     except forks.PinMissing:
         return _wait_for_pin(run, waiting)
     except TooMuchWork:
-        waiting.update(job=run.job | {"error": "too-busy"})
+        waiting.update(awaited=run.awaited | {"error": "too-busy"})
         return None
     except Exception:
         log.exception("The %s job of %s failed", kind, run.lesson)
-        waiting.update(job=run.job | {"error": "failed"})
+        waiting.update(awaited=run.awaited | {"error": "failed"})
         return None
     if applied := _apply_result(waiting, apply):
         actions.action_applied.send(Run, run=applied, act=actions.Action("poll"))
@@ -84,7 +84,7 @@ def _apply_result(waiting: QuerySet[Run], apply: Apply) -> Run | None:
     run: Run | None = waiting.select_for_update(of=("self",)).first()
     if run is None or job_queue.is_held(run):
         return None
-    run.job = {}
+    run.awaited = {}
     apply(run)
     run.save()
     return run
@@ -92,15 +92,15 @@ def _apply_result(waiting: QuerySet[Run], apply: Apply) -> Run | None:
 
 def _wait_for_pin(run: Run, waiting: QuerySet[Run]) -> object:
     """Have a job run again, because the lab's host hasn't saved a moment that it needs yet."""
-    waits = run.job.get("waits", 0) + 1
+    waits = run.awaited.get("waits", 0) + 1
     if waits >= limits.PIN_WAITS_MAX:
-        log.error("The lab of a %s job of %s was never saved", run.job["kind"], run.lesson)
-        waiting.update(job=run.job | {"error": "failed"})
+        log.error("The lab of a %s job of %s was never saved", run.awaited["kind"], run.lesson)
+        waiting.update(awaited=run.awaited | {"error": "failed"})
         return None
-    if run.job["kind"] == job_queue.TEST:
+    if run.awaited["kind"] == job_queue.TEST:
         # The request is lost if a host died after receiving it.
-        run_labs.save_moment(run, run.job["subject"])
-    waiting.update(job=run.job | {"waits": waits})
+        run_labs.save_moment(run, run.awaited["subject"])
+    waiting.update(awaited=run.awaited | {"waits": waits})
     return AGAIN
 
 
@@ -131,7 +131,7 @@ def _open_challenge_lab(run: Run, lesson: Lesson) -> Lab:
 
 def _test(run: Run, lesson: Lesson, step: Step) -> Apply:
     assert run.link is not None
-    tested = run.link.lab_id, run.job["subject"]
+    tested = run.link.lab_id, run.awaited["subject"]
     final = forks.retry_until_pinned(lambda: forks.load_pin(*tested))
     start = forks.retry_until_pinned(lambda: forks.load_pin(run.pins[step.id], step.id))
     task, earlier = challenge.get_task(run, lesson), challenge.get_attempt(run).score
@@ -191,15 +191,15 @@ def _grade_with_progress(
         recordings.save(challenge.recording_name(tested, name), recorded.pop(name))
         is_played = challenge.is_played(task.definition.checks[name], result)
         graded.append({"id": name, "passed": result.passed, "is_played": is_played})
-        Run.objects.filter(pk=run.pk, job__id=run.job["id"]).update(
-            job=run.job | {"graded": graded}
+        Run.objects.filter(pk=run.pk, awaited__id=run.awaited["id"]).update(
+            awaited=run.awaited | {"graded": graded}
         )
 
     return grade(task, start, final, recordings=recorded, on_played=meter.read, on_graded=publish)
 
 
 def _record(run: Run, lesson: Lesson, step: Step) -> Apply:
-    check, tested = run.job["subject"], challenge.get_attempt(run).tested
+    check, tested = run.awaited["subject"], challenge.get_attempt(run).tested
     recording = verdicts.record(challenge.get_task(run, lesson), check, forks.load_pin(*tested))
     recordings.save(challenge.recording_name(tested, check), recording)
     return lambda run: None
@@ -212,14 +212,14 @@ def _forecast(run: Run, lesson: Lesson, step: Step) -> Apply:
 
     def apply(run: Run) -> None:
         run.read = [*(each for each in run.read if each != forecast.IMPOSSIBLE), *verdict]
-        run.job = seen
+        run.awaited = seen
 
     return apply
 
 
 def _rebuild(run: Run, lesson: Lesson, here: Step) -> Apply:
     """Set up the lab for the learner's step, or for the next step if the job names it."""
-    step = lesson.structure.step(run.job["subject"]) or here
+    step = lesson.structure.step(run.awaited["subject"]) or here
     played = proof.Playthrough(proof.without_alternatives(lesson), proof.SEEDS[0])
     played.play(until=step.id)
     if played.problems:

@@ -113,7 +113,7 @@ def is_intact(run: Run, lesson: Lesson) -> bool:
         return False
     if _skips_review(run, step):
         return False
-    if run.job.get("kind") == job_queue.OPEN:
+    if run.awaited.get("kind") == job_queue.OPEN:
         return True
     return current_scene(run, lesson, step).watch is None or run_labs.has_current_watch(run)
 
@@ -148,7 +148,7 @@ def advance(run: Run, lesson: Lesson, step: Step, past: tuple[str, ...] = ()) ->
     run.waits = has_to_wait(run, lesson)
     if run.waits:
         return
-    job, run.job = run.job, {}
+    job, run.awaited = run.awaited, {}
     if run.phase == "after" and step.controls:
         _discard_experiments(run, step)
     phases = step.phases()
@@ -183,7 +183,7 @@ def _waits_for_lab(run: Run, step: Step, job: dict[str, Any]) -> bool:
     if not run_labs.is_start_lost(run, step) or (is_requested and "error" in job):
         return False
     if is_requested:
-        run.job = job
+        run.awaited = job
     else:
         job_queue.request(run, job_queue.REBUILD, step.id)
     return True
@@ -303,7 +303,7 @@ def first_phase(run: Run, lesson: Lesson, step: Step) -> str:
 
 def begin_phase(run: Run, lesson: Lesson, step: Step, phase: str, pin: str = "") -> None:
     """Put a run at a phase, and send its scene to the lab. With `pin`, the lab is saved under that name first."""
-    run.waits, run.job = False, {}
+    run.waits, run.awaited = False, {}
     if pin == step.id and not step.challenge:
         notes.give_up_attempt(run, step.id)
     if phase == "after" and step.controls:

@@ -350,15 +350,15 @@ def _apply(request: HttpRequest, run: Run, lesson: Lesson, asked: actions.Action
     if asked.id and asked.id == run.last_action:
         return run
     run.last_action = asked.id or run.last_action
-    before, job = run.link_id, run.job.get("id")
+    before, job = run.link_id, run.awaited.get("id")
     actions.apply_action(run, lesson, asked)
     if run.phase == "challenge":
         challenge.check_access.send(Run, run=run)
-    new_job = job_queue.pending(run) if run.job.get("id") != job else ""
+    new_job = job_queue.pending(run) if run.awaited.get("id") != job else ""
     if new_job and not _admit_job(run.person_id):
         if job_queue.blocking(run):
             raise Refused("too-frequent")
-        run.job = {}
+        run.awaited = {}
     is_new = run.link_id != before or new_job in (job_queue.OPEN, job_queue.REBUILD)
     if is_new:
         actions.check_not_taken_over(run)

@@ -219,7 +219,7 @@ def test_no_challenge_opens_during_an_exam() -> None:
 
     assert learner.client.post(f"{learner.lesson}/start", {"challenge": "1"}).status_code == 409
     assert learner.act("next", at="reboot/after").json()["refused"]["key"] == "exam-running"
-    assert (Run.objects.get().step, Run.objects.get().job) == ("reboot", {})
+    assert (Run.objects.get().step, Run.objects.get().awaited) == ("reboot", {})
     assert learner.client.get(learner.lesson).status_code == 200
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from clusterlab.content.tasks import survival
 from clusterlab.content.week import registry
-from clusterlab.loop import results
+from clusterlab.labs import results
 from clusterlab.practice import actions, task_labs
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.series.shop_text import read_objects

@@ -124,7 +124,7 @@ class Learner:
     def work(self) -> None:
         """Do the job that the run waits for, as a worker would, and poll for its result."""
         run = Run.objects.get(link__lab=self.state["lab"]["id"])
-        jobs.work(run.pk, run.job["id"])
+        jobs.work(run.pk, run.awaited["id"])
         self.act("poll")
 
     def wait(self) -> None:

@@ -13,7 +13,7 @@ import { t } from "../../words.js";
 import { Banner } from "../../workspace/banner.tsx";
 import { FreeLab } from "../../workspace/lab/free-lab.tsx";
 import { LabSession } from "../../workspace/lab/session.ts";
-import { Loop } from "../../workspace/loop/loop.ts";
+import { Loop } from "../../workspace/why/loop.ts";
 import { startPage } from "../../workspace/page.tsx";
 import "./header.css";
 

@@ -5,7 +5,7 @@ import { sleep } from "../../core/clock.ts";
 import { prefersReducedMotion } from "../../core/reduced-motion.ts";
 import { tracked } from "../../core/signals.ts";
 import type { LabSession } from "../../workspace/lab/session.ts";
-import { type RecordedTrial, Trial } from "../../workspace/loop/trial.ts";
+import { type RecordedTrial, Trial } from "../../workspace/why/trial.ts";
 import type { Preview, Report, Stamp, TrialResult } from "./types.ts";
 
 const STAMP_MS = 500;

@@ -1,7 +1,7 @@
-// What the server sends about a level or a day. See practice/level_data.py, series/workspace.py and loop/survival.py.
+// What the server sends about a level or a day. See practice/level_data.py, series/workspace.py and practice/survival/tries.py.
 
 import type { NextStep } from "../../core/next-step.ts";
-import type { Losses, RecordedTrial } from "../../workspace/loop/trial.ts";
+import type { Losses, RecordedTrial } from "../../workspace/why/trial.ts";
 import type { Text } from "../../workspace/text/sentences.ts";
 
 export interface Budget {

@@ -3,7 +3,7 @@
 import type { RaftMessage } from "../../core/rows.ts";
 import type { Caption } from "../../views/stage/model/scene.ts";
 import { language } from "../../words.js";
-import type { StepPicture } from "../../workspace/loop/step-picture.ts";
+import type { StepPicture } from "../../workspace/why/step-picture.ts";
 import type { Recording } from "../../core/frame-cursor.ts";
 
 const VERSION = 1;

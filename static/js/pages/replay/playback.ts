@@ -10,7 +10,7 @@ import type { State } from "../../core/rows.ts";
 import { tracked } from "../../core/signals.ts";
 import { Store } from "../../core/store.ts";
 import { captionOf } from "../../views/stage/caption/caption.ts";
-import { momentOf } from "../../workspace/loop/step-picture.ts";
+import { momentOf } from "../../workspace/why/step-picture.ts";
 import type { Chapter, Replay, StoryStop } from "./format.ts";
 import { isInterlude, narrate, stepAt, stopsOf } from "./stops.ts";
 

@@ -7,7 +7,7 @@ import { useSize } from "../../ui/use-size.ts";
 import { MachinesView } from "../../views/machines-view.tsx";
 import { WHOLE_LAB } from "../../views/stage/view.ts";
 import { t } from "../../words.js";
-import { viewOf } from "../../workspace/loop/step-picture.ts";
+import { viewOf } from "../../workspace/why/step-picture.ts";
 import { ChapterBar } from "./chapter-bar.tsx";
 import type { Playback } from "./playback.ts";
 import styles from "./player.module.css";

@@ -117,7 +117,7 @@ def test_a_test_waits_for_a_host_that_is_late(learner, is_request_lost):
     if is_request_lost:
         keys.connection().delete(keys.inbox(run.link.lab_id))
 
-    assert jobs.work(run.pk, run.job["id"]) is AGAIN
+    assert jobs.work(run.pk, run.awaited["id"]) is AGAIN
     learner.serve()
 
     assert failed_checks(learner) == ["serving", "replaced"]
@@ -127,9 +127,9 @@ def test_a_test_fails_if_no_host_ever_saves_its_lab(learner):
     learner.act("test", serve=False)
     run = Run.objects.get()
 
-    results = [jobs.work(run.pk, run.job["id"]) for _ in range(limits.PIN_WAITS_MAX)]
+    results = [jobs.work(run.pk, run.awaited["id"]) for _ in range(limits.PIN_WAITS_MAX)]
 
-    assert (results[-1], Run.objects.get().job["error"]) == (None, "failed")
+    assert (results[-1], Run.objects.get().awaited["error"]) == (None, "failed")
 
 
 def test_a_pass_after_the_solution_only_counts_with_a_new_variant(learner):
@@ -213,10 +213,10 @@ def test_a_missing_job_is_queued_again_and_an_outdated_one_is_dropped(learner):
     Job.objects.all().delete()
     for _ in range(2):
         learner.act("poll", serve=False)
-    assert [each.id for each in Job.objects.all()] == [run.job["id"]]
+    assert [each.id for each in Job.objects.all()] == [run.awaited["id"]]
 
     learner.act("reset", serve=False)
-    jobs.work(run.pk, run.job["id"])
+    jobs.work(run.pk, run.awaited["id"])
     learner.act("poll", serve=False)
     assert failed_checks(learner) == []
 
@@ -299,7 +299,7 @@ def test_a_check_can_be_played_while_the_next_one_is_graded(learner, monkeypatch
     def look(meter, check, sandbox):
         url = f"{learner.lesson}/recording/serving"
         codes = [learner.client.get(url + query).status_code for query in ("?running", "")]
-        seen[check] = Run.objects.get().job.get("graded"), codes
+        seen[check] = Run.objects.get().awaited.get("graded"), codes
 
     monkeypatch.setattr(jobs.Meter, "read", look)
 

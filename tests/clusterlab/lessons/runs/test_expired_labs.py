@@ -51,9 +51,9 @@ def test_a_step_that_returns_to_an_earlier_one_gets_that_lab_rebuilt():
     learner.has_worker = False
 
     learner.act("escape")
-    job = Run.objects.get().job
+    job = Run.objects.get().awaited
     learner.act("escape")
-    assert Run.objects.get().job == job != {}
+    assert Run.objects.get().awaited == job != {}
     learner.work()
 
     assert learner.state["step"] == "delete"

@@ -12,7 +12,7 @@ from clusterlab.lessons.runs import job_queue
 
 @pytest.mark.django_db(transaction=True)
 def test_a_job_that_another_request_has_just_queued_is_not_reported_as_failed() -> None:
-    ours, theirs = (Run(job={"id": "same", "kind": job_queue.REBUILD}) for _ in range(2))
+    ours, theirs = (Run(awaited={"id": "same", "kind": job_queue.REBUILD}) for _ in range(2))
     queries = 0
 
     def interleave(execute: Callable[..., Any], *args: Any) -> Any:

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from django.test import Client
 
-from clusterlab.loop import limits, results
+from clusterlab.labs import limits, results
 from clusterlab.runtime import keys
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab

@@ -15,13 +15,13 @@ from clusterlab.classroom.views.present import may_rewrite_history
 from clusterlab.labs.client_json import decode_json
 from clusterlab.labs.links import get_link_or_404
 from clusterlab.labs.masked_responses import masks_secrets
+from clusterlab.labs.results import refuse
 from clusterlab.lessons.pages.next_steps import choose_next_step
-from clusterlab.loop import jobs, limits
-from clusterlab.loop.results import refuse
-from clusterlab.loop.tickets import Ticket, read_ticket
 from clusterlab.practice.survival_path import next_level
 from clusterlab.runtime.labs import forks, lifecycle, what_if
 from clusterlab.runtime.models import Lab, Link
+from clusterlab.why import jobs, limits
+from clusterlab.why.tickets import Ticket, read_ticket
 from simulation.kernel.reasons import Refused
 from simulation.why.sentences import render_sentence
 

@@ -13,14 +13,14 @@ from django.views.decorators.http import require_POST
 from clusterlab.content.tasks.level import Disaster, LevelTry
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import TRIES, Job
+from clusterlab.labs import results
 from clusterlab.labs.client_json import decode_json
 from clusterlab.lessons.pages.next_steps import choose_next_step
-from clusterlab.loop import limits, results
-from clusterlab.loop.survival_report import describe_opening, describe_progress, describe_try
-from clusterlab.practice import actions, attempts, snapshots, survival_path
+from clusterlab.practice import actions, attempts, limits, snapshots, survival_path
 from clusterlab.practice.kinds import kind_of
 from clusterlab.practice.models import AttemptTask, SavedWork
 from clusterlab.practice.snapshots import Cutoff
+from clusterlab.practice.survival.report import describe_opening, describe_progress, describe_try
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
 from simulation.lab.genesis import ENGINE
@@ -118,7 +118,7 @@ def _find_cutoff(lab: str, move: Move) -> Cutoff | None:
     return Cutoff(lab, min(seq, now.seq), min(at, now.at), [])
 
 
-@job("loop.survival", TRIES)
+@job("practice.try", TRIES)
 def work(name: str, pk: int, move: str, cutoff: str, is_protected: bool, language: str) -> None:
     """Play a move, and save a win."""
     parsed = msgspec.json.decode(move, type=Move)

@@ -33,7 +33,7 @@ interface Verdict extends RecordedTrial {
   tries: [Losses, Losses];
 }
 
-/** See clusterlab/loop/views.py. */
+/** See clusterlab/why/views.py. */
 interface Match {
   ticket: string;
   goal: string;

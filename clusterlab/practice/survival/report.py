@@ -9,7 +9,7 @@ from clusterlab.content.tasks.schema import WEEK
 from clusterlab.content.variants import fill
 from clusterlab.content.week import dials
 from clusterlab.content.week.registry import find_day
-from clusterlab.loop.survival_verdict import (
+from clusterlab.practice.survival.verdict import (
     LOST,
     Verdict,
     day_of,

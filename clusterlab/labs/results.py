@@ -13,7 +13,7 @@ from clusterlab import clock
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
 from clusterlab.jobs import queues
 from clusterlab.jobs.models import Job
-from clusterlab.loop import limits
+from clusterlab.labs import limits
 from clusterlab.runtime import keys
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.records import Json

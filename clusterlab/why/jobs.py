@@ -7,12 +7,12 @@ from django.utils.translation import get_language, gettext
 
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import HEAVY, INTERACTIVE, Job
-from clusterlab.loop import results
-from clusterlab.loop.tickets import Ticket, read_ticket, sign_ticket
+from clusterlab.labs import results
 from clusterlab.runtime.labs.forks import present_time
 from clusterlab.runtime.labs.history import load_history
 from clusterlab.runtime.models import Lab, Link
 from clusterlab.trace.limits import TRACE_COMMANDS_MAX
+from clusterlab.why.tickets import Ticket, read_ticket, sign_ticket
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
 from simulation.kernel.units import Instant

@@ -1,0 +1,1 @@
+"""What follows a failure in a lab: Why?, and the rematch."""
