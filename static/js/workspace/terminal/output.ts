@@ -137,9 +137,8 @@ export class Output {
 
   /** Restore the output that was stored under a key, and store it again whenever the page is hidden. */
   keepIn(key: string): void {
-    const stored: (Entry | string)[] = JSON.parse(storage.getItem(key) ?? "[]");
-    // Earlier releases stored only the text.
-    for (const entry of stored) this.add(typeof entry === "string" ? { kind: "output", text: entry } : entry);
+    const stored: Entry[] = JSON.parse(storage.getItem(key) ?? "[]");
+    for (const entry of stored) this.add(entry);
     this.#speech.clear();
     const store = () => storage.setItem(key, JSON.stringify(this.#latestEntries()));
     addEventListener("pagehide", store);
