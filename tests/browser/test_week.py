@@ -156,3 +156,27 @@ def test_dragged_edited_and_typed_changes_all_reach_tomorrows_file(visit: Visit)
     tap(visitor, "Editor")
     expect(page.locator("#editor")).to_contain_text("topology.kubernetes.io/zone")
     expect(page.locator("#editor")).to_contain_text("team: shop")
+
+
+def test_a_replayed_day_and_a_skip_keep_the_learners_lines(visit: Visit):
+    visitor = visit(width=1366, height=768)
+    page = visitor.page
+    page.goto(visitor.submit("/week/start", day="saturday"))
+    tap(visitor, "pay", "#morning")
+    tap(visitor, "Try to prevent it")
+    visitor.enter_command("echo '# Mine' >> shop.yaml; kubectl scale deployment pay --replicas=2")
+    tap(visitor, "(Apply, and b|B)reak it again")
+    tap(visitor, "On to Sunday")
+    expect(page.locator("#morning")).to_be_visible()
+
+    tap(visitor, "Saturday", ".week-strip")
+    tap(visitor, "Keep building", "#receipt")
+    tap(visitor, "(Apply, and b|B)reak it again")
+    expect(page.locator("#receipt")).to_be_visible()
+    tap(visitor, "Wednesday", ".week-strip")
+
+    read(visitor, "plus the parts that you skipped")
+    tap(visitor, "web", "#morning")
+    tap(visitor, "Try to prevent it")
+    visitor.enter_command("grep -c -e Mine -e topologyKey shop.yaml | sed 's/^/lines=/'")
+    expect(page.locator("#terminal")).to_contain_text("lines=4")
