@@ -119,6 +119,24 @@ def test_the_week_lists_every_day_and_offers_a_known_good_shop_for_today(client)
     assert re.findall(r'class="primary">([^<]+)', page) == ["Start Sunday"]
 
 
+def test_a_win_that_was_stored_without_a_receipt_gets_one_without_numbers(client):
+    win_day(client, "sunday")
+
+    page = client.post("/week/start", {"day": "sunday"}, follow=True).context["page"]
+
+    receipt = page["level"]["day"]["receipt"]
+    assert [each["id"] for each in receipt["stamps"]] == ["saturday", "sunday"]
+    assert receipt["report"]["trials"] == []
+
+
+def test_a_day_that_was_only_looked_at_opens_with_the_shop_won_since(client):
+    Candidate(day="sunday", client=client).open()
+
+    shop = win_day(client, "saturday")
+
+    assert Candidate(day="sunday", client=client).row.task.files["shop.yaml"] == shop
+
+
 def test_a_worker_draws_the_learners_own_shop(client):
     win_day(client, "saturday")
     assert 'data-frame="/week/frame"' in client.get("/").text
