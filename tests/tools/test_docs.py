@@ -96,9 +96,9 @@ def test_the_controller_recipe_quotes_the_real_code() -> None:
     assert test in (ROOT / "tests" / folder / "test_root_ca_publisher.py").read_text("utf-8")
 
 
-def test_the_example_day_is_the_real_sunday() -> None:
+def test_the_example_day_and_night_are_the_real_ones() -> None:
     page = (ROOT / "docs" / "days.md").read_text("utf-8")
-    files = [ROOT / "week" / "2-sunday" / name for name in ("day.yaml", "night.yaml")]
+    files = [ROOT / "week" / each for each in ("2-sunday/day.yaml", "7-friday/night.yaml")]
 
     assert re.findall(r"(?ms)^```yaml\n(.*?)^```", page) == [e.read_text("utf-8") for e in files]
 
