@@ -11,7 +11,7 @@ setup: [kubectl apply -f shop.yaml]
 files: [ingress.yaml, shop.yaml]
 healthy: [api, site, web]
 may_break:
-  published Deployment/site {host}: The task opens the store.
+  published Deployment/site {host}: The task opens the shop.
   published Deployment/api {host} {path}: The task opens this path.
 # The replay shows the address that a check loads, so the path and what's under it are separate checks.
 checks:

@@ -2,7 +2,7 @@
 // prepared copies are the same for everyone.
 
 /** The title and the header of a shop without a SHOP_NAME (simulation/containers/apps/shop/pages.py). */
-const DEFAULT_SIGN = /(<title>|<header><b>)(?:Shop|쇼핑몰)(?=<\/title><style>:root|<\/b><span class="version">)/g;
+const DEFAULT_SIGN = /(<title>|<header><b>)(?:Shop|가게)(?=<\/title><style>:root|<\/b><span class="version">)/g;
 
 let escapedName = "";
 

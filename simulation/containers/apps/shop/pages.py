@@ -53,7 +53,7 @@ th:first-child{color:inherit}th,td{padding:4px 8px;white-space:nowrap}td{font-si
 ACCENTS = ("#2457c5", "#0b7a53", "#8a3ab9", "#b4470f", "#0e7490", "#be185d")
 """Consecutive versions get different colors, so that a rollout is easy to see."""
 KOREAN = {
-    "Shop": "쇼핑몰",
+    "Shop": "가게",
     "Products": "상품",
     "Orders": "주문 내역",
     "Mug": "머그잔",
