@@ -154,8 +154,6 @@ RIGHTS = {
 WITHOUT_ROLES = {
     "tasks",
     "tasks/start",
-    "tasks/jobs/<name>/shop.yaml",
-    "week/start",
     "lesson/<name>/credit",
 } | {f"lti/{name}" for name in ("login", "launch", "jwks", "open", "continue", "pick")}
 """Public pages, pages that only describe their visitor, and the steps of a signed LTI launch."""
