@@ -105,7 +105,7 @@ def test_a_beginner_solves_the_starter_causes_from_the_card_on_a_korean_phone(vi
     press(page, "디플로이먼트 보기")
     expect(card.locator("dl")).to_contain_text("PORT=")
     press(page, "재시작")
-    expect(card.get_by_role("button", name="이 변경 취소")).to_be_visible()
+    expect(card.get_by_role("button", name="실행 취소")).to_be_visible()
     # The command ends before the Deployment controller has made the new revision.
     restarted_at = visitor.sync()
     visitor.wait_until(lambda: visitor.sync() > restarted_at + 1_000, visitor.sync)

@@ -70,7 +70,7 @@ def test_the_first_two_days_and_the_last_on_a_korean_phone_without_typing(visit:
     page.goto(visitor.submit("/week/start", day="friday"))
     read(visitor, "report", "#morning [data-yaml]")
     tap(visitor, "web", "#morning")
-    read(visitor, "맞혔어요.", "#controls")
+    read(visitor, "예상이 맞았어요.", "#controls")
     tap(visitor, "막아 보기")
     tap(visitor, "우선순위", "#tray")
     tap(visitor, "report", "#piece")

@@ -66,7 +66,7 @@ def test_a_demo_starts_at_once_and_is_named_in_both_languages(browser: Client) -
     assert answer.url == f"/class/{room.id}/console"
     assert room.started_at and room.code and room.poster and room.names == "real"
     assert load_sheet(room).is_demo
-    assert load_sheet(room).title == {"en": "Demo: The shop", "ko": "데모: 쇼핑몰"}
+    assert load_sheet(room).title == {"en": "Demo: The shop", "ko": "데모: 가게"}
     assert 'value="real" checked' in page(browser)
 
 
