@@ -31,7 +31,7 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
 
     # A fault in the shared lab: everybody sees it, and no learner can undo it.
     expect(room.page.locator("#next")).to_have_text("Ask")
-    room.more("Inject a fault")
+    room.more("Break something")
     for machine, refusals in (("worker-9", 1), ("worker-2", 0)):
         room.page.get_by_label("Fault or command to run").fill(f"power-off {machine}")
         room.press("Run it")

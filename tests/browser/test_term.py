@@ -39,7 +39,7 @@ def hold_a_class(instructor: Visitor, student: Visitor) -> None:
     choose(page, '[data-teach][value="sheet:a-node-dies"]')
     page.wait_for_url("**/console")
     student.page.goto(student.site.url)
-    follow(student.page, "Join the live class")
+    follow(student.page, "Join the class")
     code = json.loads(page.locator("#class").text_content() or "")["state"]["code"]
     student.page.get_by_label("Enter your class code").fill(code)
     student.page.wait_for_url("**/class/*")
@@ -91,7 +91,7 @@ def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     sign_in(laptop, link)
     hold_a_class(instructor, laptop)
     page.goto(course)
-    follow(page, "Live classes")
+    follow(page, "Classes")
     page.get_by_role("rowheader").get_by_role("link").click()
     expect(page.locator("main")).to_contain_text("1 of 3 attended")
     check_on_a_phone(instructor)

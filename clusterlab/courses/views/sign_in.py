@@ -113,7 +113,7 @@ def progress_context(request: HttpRequest, student: Student) -> dict[str, Any]:
         (person.runs, gettext("1 lesson"), gettext("%(count)d lessons")),
         (person.labs.filter(lesson=""), gettext("1 lab"), gettext("%(count)d labs")),
         (person.attempts, gettext("1 practice session"), gettext("%(count)d practice sessions")),
-        (person.classes, gettext("1 live class"), gettext("%(count)d live classes")),
+        (person.classes, gettext("1 class"), gettext("%(count)d classes")),
         (person.enrollments, gettext("1 other course"), gettext("%(count)d other courses")),
     ]
     parts = [

@@ -51,7 +51,7 @@ class Command(BaseCommand):
         new.add_argument(
             "--language", choices=LANGUAGES, help="create the text in this language only"
         )
-        new.add_argument("--task", action="store_true", help="create a hands-on task instead")
+        new.add_argument("--task", action="store_true", help="create a task instead")
         trial = acts.add_parser(
             "try", help="preview a lesson in the browser, reloading when you save"
         )

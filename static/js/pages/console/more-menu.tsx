@@ -41,7 +41,7 @@ export function MoreMenu({ desk, children }: DeskProps & { children: ComponentCh
           {shared && state.started && (
             <>
               {children}
-              {opener("fault", t("Inject a fault"))}
+              {opener("fault", t("Break something"))}
               {selected && (
                 <Button onClick={() => shared.report({ highlight: selected })}>
                   {t("Highlight {name}", { name: selected.key.split("/").pop()! })}

@@ -100,7 +100,7 @@ export function FaultDialog({ desk }: DeskProps): VNode {
   }
 
   return (
-    <Dialog desk={desk} title={t("Inject a fault")} confirm={t("Run it")} onSubmit={inject}>
+    <Dialog desk={desk} title={t("Break something")} confirm={t("Run it")} onSubmit={inject}>
       <Field label={t("Fault or command to run")}>
         <input name="line" required autocomplete="off" maxLength={200} list="faults" placeholder="power-off worker-3" />
       </Field>

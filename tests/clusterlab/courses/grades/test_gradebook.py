@@ -75,7 +75,7 @@ def test_headings_and_overdue_points(course):
     submit(student, assign(course, due_in_days=-1), 0.6, is_finished=False)
     assign(course, points=1)
     assert table(client, course.url)[0][1] == "6/10, overdue"
-    assert re.search("A node diesLive class.* 1 point Total", read(client, course.url))
+    assert re.search("A node diesClass.* 1 point Total", read(client, course.url))
 
 
 def test_students_and_staff_see_the_same_total(course):

@@ -55,7 +55,7 @@ def test_an_open_class_is_offered_until_it_ends() -> None:
     )
     assert "/join/ABC234" in client.get("/").text
     Classroom.objects.update(code=None)
-    assert "Join the live class" not in client.get("/").text
+    assert "Join the class" not in client.get("/").text
 
 
 def test_the_course_page_shows_only_the_students_own_grades(clock) -> None:
