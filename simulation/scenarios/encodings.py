@@ -7,13 +7,13 @@ from io import TextIOWrapper
 
 from charset_normalizer import CharsetMatch, from_bytes
 
+from simulation.scenarios.limits import ENCODING_CHAOS_MAX
+
 ENCODINGS = ["utf_8", "utf_16", "cp1252", "euc_kr", "cp949", "utf_16_le", "utf_16_be"]
 """What editors and spreadsheets save. The earlier one wins a tie, as between it’s and it뭩. With "ascii" in
 the list, the library would stop at CP949 without rating Windows-1252."""
 CHUNK_BYTES = 512
 """Every chunk of this size is rated, because a single name can be all that isn't ASCII."""
-CHAOS_MAX = 0.6
-"""The library's highest rating for a guess that is used. A very short Korean text can reach 0.5."""
 KOREAN = re.compile("[가-힣](?![A-Za-z])|[·×\u2010-\u318f\uff00-\uffef]")
 """A syllable that ends a word, or a symbol. In EUC-KR, the everyday part of CP949, these outrank the library's
 rating, which prefers URLÀ» to URL을."""
@@ -66,7 +66,7 @@ def _is_plausible(match: CharsetMatch) -> bool:
     # Almost any bytes are Chinese characters in UTF-16.
     if match.encoding.startswith("utf_16") and "Basic Latin" not in match.alphabets:
         return False
-    return _is_certain(match) or match.chaos <= CHAOS_MAX
+    return _is_certain(match) or match.chaos <= ENCODING_CHAOS_MAX
 
 
 def _rank(match: CharsetMatch) -> tuple[bool, bool, float, int]:

@@ -22,8 +22,8 @@ PROGRAM_OPTIONS = {
 }
 """The arguments that these may have. Others encode a file, ask for a part of one, or run a program."""
 CLIENTS = ("kubectl", "k", "helm")
-RESPELLS = re.compile(r"template|(?i:limit-?bytes)|\?\(|-file\b|--dry-run|kustomize|^-k")
-"""Options that compute with a value, or print part of one."""
+RESPELLS = re.compile(r"(?<!\.)template|(?i:limit-?bytes)|\?\(|-file\b|--dry-run|kustomize|^-k")
+"""Options that compute with a value, or print part of one. `.template` is only a field."""
 READS_VALUES = re.compile(r"secret|^(exec|-f|--filename|--raw)\b", re.IGNORECASE)
 """Even a filter that keeps whole lines would let someone test these one character at a time."""
 FILTER = re.compile(

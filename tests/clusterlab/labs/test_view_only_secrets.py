@@ -15,10 +15,11 @@ from django.test import RequestFactory
 
 from clusterlab.labs import hub
 from clusterlab.labs.masked_responses import masks_secrets
-from clusterlab.runtime import keys
+from clusterlab.runtime import keys, limits
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs import lifecycle, lookback
 from clusterlab.runtime.masking.lab_mask import LabMask
+from clusterlab.runtime.masking.lab_secrets import LabSecrets
 from clusterlab.runtime.messaging import publisher
 from clusterlab.runtime.mirror.secret_masking import MASK
 from clusterlab.runtime.models import Link
@@ -202,6 +203,30 @@ async def test_a_command_that_could_disguise_a_value_is_refused(lab: Watched) ->
         assert refused["reason"]["key"] == "viewer-plain-commands", line
     pods = await lab.viewer.send(ask="line", line="kubectl get pods | grep vault")
     assert pods["body"]["stdout"].startswith("vault ")
+    field = "kubectl get deployments -o custom-columns=LABELS:.spec.template.metadata.labels"
+    assert (await lab.viewer.send(ask="line", line=field))["t"] == "answer"
+
+
+async def test_an_answer_that_is_too_costly_to_mask_is_refused(
+    lab: Watched, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(limits, "MASK_WORK_MAX", 10)
+
+    refused = await lab.viewer.send(ask="object", **SECRET)
+
+    assert refused["reason"]["key"] == "too-many-secrets" and not reveals(refused)
+
+
+async def test_a_lab_that_has_had_too_many_values_still_masks_those_that_it_has(
+    lab: Watched, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(limits, "MASK_CHARACTERS_MAX", 1)
+    forgotten = LabMask([("password", "a-value-from-long-ago")])
+
+    mask = LabSecrets(lab.host.labs[lab.lab].universe, forgotten).current_mask()
+
+    values = {value for _, value in mask.entries}
+    assert PASSWORD in values and "a-value-from-long-ago" not in values
 
 
 async def test_a_deleted_secret_stays_masked(lab: Watched) -> None:

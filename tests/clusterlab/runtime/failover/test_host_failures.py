@@ -257,6 +257,23 @@ def test_the_times_of_labs_that_are_due_in_different_turns_share_one_commit(
     }
 
 
+def test_one_commit_saves_a_limited_number_of_times(
+    clock: FakeClock, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("clusterlab.runtime.limits.TIMES_SAVED_TOGETHER_MAX", 2)
+    taken = Host("a")
+    for _ in range(3):
+        taken._take(open_lab().lab_id)
+    for lab in taken.labs.values():
+        lab.universe.advance(lab.universe.now + 1_000)
+    clock.advance(hosted_lab.SAVE_TIME_PERIOD_S)
+    now = {lab.id: lab.universe.now for lab in taken.labs.values()}
+
+    for saved in (2, 3):
+        persistence.save_times(taken.storage, taken.labs.values())
+        assert len(now.items() & set(Lab.objects.values_list("id", "reached"))) == saved
+
+
 def test_viewers_never_see_lab_time_go_backward(
     hosting: tuple[Host, HostedLab], clock: FakeClock
 ) -> None:

@@ -19,7 +19,7 @@ from django.db import connection, connections
 from django.db.migrations.recorder import MigrationRecorder
 
 from clusterlab.celery import app
-from clusterlab.runtime import limits
+from clusterlab.runtime import keys, limits
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.site import automatic_backups
@@ -137,6 +137,7 @@ def test_a_failed_backup_costs_nothing_and_is_shown_until_a_retry_succeeds(
     assert set(files.iterdir()) == before
     page = admin.get("/teach/status").text
     assert "The nightly backup failed" in page and FIRST in page
+    assert 0 < keys.connection().ttl(keys.BACKUP_FAILURE) <= limits.BACKUP_FAILURE_SHOWN_S
 
     back_up_nightly()
 
