@@ -259,7 +259,7 @@ def measure_chaos(row: Callable[..., Row]) -> Iterator[Row]:
         yield row("Open a rematch in the default lab", rematch * 1_000, "ms", 1_000)
         for number, (task, line) in enumerate(LEVELS.items(), 1):
             seconds = median(time_level_try(house, task, line) for _ in range(3))
-            yield row(f"A try at encore {number} starts to play", seconds, "s", 2)
+            yield row(f"A try at survival task {number} starts to play", seconds, "s", 2)
         first, last = Student(house).test()
         yield row("Chaos test of the default shop: first result", first, "s", 1)
         yield row("Chaos test of the default shop: whole table", last, "s", 5)

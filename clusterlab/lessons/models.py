@@ -92,6 +92,12 @@ class Run(models.Model):
 
         constraints = (models.UniqueConstraint(fields=("person", "lesson"), name="run_once"),)
 
+    @property
+    def has_work(self) -> bool:
+        """Whether the learner has done more than open the lesson and read."""
+        tried = self.answers, self.solved, self.commands, self.files, self.hints, self.task_outcomes
+        return any(tried) or bool(self.done_at or self.left_open or not self.step)
+
 
 class ReviewItem(models.Model):
     """A prediction's place in a learner's spaced review. It has no row until it's answered again."""

@@ -54,7 +54,8 @@ def find_alerts(person: Person | None, **_: object) -> list[Activity]:
         found.insert(0, Activity(ALERT, latest.ended_at, partial(_repeat_alert, latest)))
     if unfinished := _find_open(own):
         at = unfinished.changed_at or unfinished.started_at
-        found.insert(0, Activity(ALERT, at, partial(_continue_alert, unfinished)))
+        is_glance = not (unfinished.hints or unfinished.lines.exists())
+        found.insert(0, Activity(ALERT, at, partial(_continue_alert, unfinished), is_glance))
     return found
 
 

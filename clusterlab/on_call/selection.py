@@ -8,7 +8,7 @@ from clusterlab.content.alerts.registry import CauseInfo, list_alerts
 from clusterlab.content.week.registry import all_days
 from clusterlab.on_call import closed_alerts
 from clusterlab.on_call.models import Investigation
-from clusterlab.practice import series_hooks
+from clusterlab.practice.models import AttemptTask
 
 
 class Wish(NamedTuple):
@@ -25,7 +25,8 @@ def taught_lessons(person: Person | None) -> set[str]:
     """Return the names of the lessons that a person has finished, or whose day of the week they've won."""
     if person is None:
         return set()
-    won = series_hooks.series.list_won_days(person)
+    wins = AttemptTask.objects.filter(attempt__person=person).exclude(won_shop="")
+    won = set(wins.values_list("name", flat=True))
     finished = person.runs.exclude(done_at=None).values_list("lesson", flat=True)
     return {*finished, *(day.lesson for day in all_days() if day.task_name in won)}
 

@@ -1,1 +1,1 @@
-"""Attempts at hands-on tasks: practice, drills and exams, with their clocks, grading and results."""
+"""Attempts at hands-on tasks: practice and exams, with their clocks, grading and results."""

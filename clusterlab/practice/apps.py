@@ -6,11 +6,11 @@ from django.apps import AppConfig
 
 
 class PracticeConfig(AppConfig):
-    """Connects the encores to the choice of a next step."""
+    """Registers the survival tasks, and connects tasks to the choice of a next step."""
 
     name = "clusterlab.practice"
 
     def ready(self) -> None:
         """Import the modules that register themselves."""
-        import_module("clusterlab.practice.survival_path")
+        import_module("clusterlab.practice.next_steps")
         import_module("clusterlab.practice.survival.kind")

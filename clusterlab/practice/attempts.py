@@ -126,18 +126,12 @@ def find_row(attempt: Attempt, number: int) -> AttemptTask:
     return row
 
 
-def running_attempt(person: Person | None) -> Attempt | None:
-    """Return the drill or exam that a person is taking."""
+def running_exam(person: Person | None) -> Attempt | None:
+    """Return the exam that a person is taking."""
     attempt = person.attempts.filter(ON_THE_CLOCK).first() if person else None
     if attempt:
         enforce_deadline(attempt)
     return attempt if attempt and not attempt.finished_at else None
-
-
-def running_exam(person: Person | None) -> Attempt | None:
-    """Return the exam that a person is taking."""
-    attempt = running_attempt(person)
-    return attempt if attempt and attempt.mode == EXAM else None
 
 
 def enforce_deadline(attempt: Attempt) -> None:

@@ -1,4 +1,4 @@
-"""The catalog at /tasks: survival, a suggested task, the timed modes, all tasks, and the learner's history."""
+"""The catalog at /tasks: a suggested task, On call, the practice exam and all tasks."""
 
 from datetime import datetime, timedelta
 from math import ceil
@@ -19,21 +19,13 @@ from clusterlab.accounts.models import Person
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks import registry
 from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, SURVIVAL_TITLE, TOPICS, Task
-from clusterlab.practice import (
-    attempts,
-    coursework,
-    history,
-    limits,
-    series_hooks,
-    survival_path,
-    timing,
-)
-from clusterlab.practice.kinds import kind_for
-from clusterlab.practice.models import DRILL, EXAM, PRACTICE, Attempt, AttemptTask
+from clusterlab.practice import attempts, coursework, history, limits, timing
+from clusterlab.practice.kinds import KINDS, kind_for
+from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
 from clusterlab.practice.scores import Score, total_score
 
 SURVIVAL = "survival"
-"""The encores have their own panel, so the task list only has them when this topic is requested."""
+"""The topic that lists the survival tasks, whatever their own."""
 
 
 @require_safe
@@ -41,19 +33,16 @@ SURVIVAL = "survival"
 def catalog(request: HttpRequest) -> HttpResponse:
     """Show the catalog. An unknown topic or level doesn't filter anything."""
     person = visitors.get_person(request)
-    timed = attempts.running_attempt(person)
-    if timed and timed.mode == EXAM:
-        return resume_exam_page(request, timed)
+    if exam := attempts.running_exam(person):
+        return resume_exam_page(request, exam)
     topic, level = request.GET.get("topic", ""), request.GET.get("level", "")
-    topics = {SURVIVAL: SURVIVAL_TITLE, **TOPICS} if topic == SURVIVAL else TOPICS
+    topics = {SURVIVAL: SURVIVAL_TITLE, **TOPICS}
     topic, level = topic if topic in topics else "", level if level in LEVELS else ""
-    context = _history(person, timed) if person else {}
+    context: dict[str, Any] = {"running": _list_unfinished(person) if person else []}
     rows = _rows(history.best_scores(person) if person else {})
     context["suggested"] = _suggest(rows)
     rows = [each for each in rows if level in ("", each["level"])]
     context |= {
-        "survival": survival_path.list_levels(person),
-        "jobs": series_hooks.series.list_jobs(person),
         "topic": topic,
         "level": level,
         "topics": {key: gettext(label) for key, label in topics.items()},
@@ -63,7 +52,7 @@ def catalog(request: HttpRequest) -> HttpResponse:
             for key, label in topics.items()
             if topic in ("", key) and (group := [each for each in rows if each["topic"] == key])
         },
-        "drill": {"tasks": limits.DRILL_TASKS, "minutes": limits.DRILL_S // 60},
+        "short": {"tasks": limits.SHORT_EXAM_TASKS, "minutes": limits.SHORT_EXAM_S // 60},
         "exam": {"tasks": settings.EXAM_TASKS, "minutes": settings.EXAM_MINUTES},
     }
     return render(request, "practice/catalog.html", context)
@@ -85,7 +74,7 @@ def attempt_title(attempt: Attempt) -> str:
     if assigned := coursework.hooks.find(attempt):
         return assigned.title
     if attempt.mode != PRACTICE:
-        return {DRILL: gettext("Drill"), EXAM: gettext("Practice exam")}[attempt.mode]
+        return gettext("Practice exam")
     return AttemptTask.objects.get(attempt=attempt).task.texts[get_language()].title
 
 
@@ -110,7 +99,7 @@ def _suggest(rows: list[dict[str, Any]]) -> dict[str, Any]:
         best = row["best"]
         return bool(best and best.points == best.most)
 
-    row = min((each for each in rows if each["topic"] != SURVIVAL), key=is_solved)
+    row = min(rows, key=is_solved)
     lesson = all_lessons().get(row["lesson"])
     picture = lesson.structure.picture if lesson else "lesson"
     return row | {"drawing": [f"drawings/{picture}.svg", "drawings/lesson.svg"]}
@@ -133,12 +122,17 @@ def _row(task: Task, best: tuple[int, int] | None) -> dict[str, Any]:
     }
 
 
-def _history(person: Person, timed: Attempt | None) -> dict[str, Any]:
+def _list_unfinished(person: Person) -> list[dict[str, Any]]:
+    mine = history.own_attempts(person).filter(finished_at=None, mode=PRACTICE)
+    listed = [name for name, kind in KINDS.items() if kind.is_in_practice]
+    unsolved = mine.filter(tasks__best_win__isnull=True, tasks__kind__in=listed)
+    return [describe_running(each) for each in unsolved[: limits.RESUMABLE_SHOWN_MAX]]
+
+
+def describe_results(person: Person) -> dict[str, Any]:
+    """Return a learner's scores by topic and their finished attempts."""
     mine = history.own_attempts(person)
-    unsolved = mine.filter(finished_at=None, mode=PRACTICE, tasks__best_win__isnull=True)
-    untimed = unsolved[: limits.RESUMABLE_SHOWN_MAX]
     return {
-        "running": [describe_running(each) for each in (timed, *untimed) if each],
         "topic_scores": [
             {"key": key, "label": gettext(TOPICS[key]), "score": Score(*score)}
             for key, score in history.topic_scores(person).items()

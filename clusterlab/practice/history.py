@@ -4,11 +4,11 @@ Only finished attempts and the wins on a survival level's stage count, so the gr
 The week's days have their own page, and don't count.
 """
 
-import msgspec
-from django.db.models import F, QuerySet
+from datetime import datetime, timedelta
+
+from django.db.models import QuerySet
 
 from clusterlab.accounts.models import Person
-from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.schema import TOPICS
 from clusterlab.content.week.registry import all_days
 from clusterlab.practice import coursework, limits
@@ -41,17 +41,11 @@ def best_scores(person: Person) -> dict[str, tuple[int, int]]:
     }
 
 
-def winning_grades(person: Person, names: list[str]) -> dict[str, list[Grade]]:
-    """Return the grades of the tries at some tasks that earned full marks, by name."""
-    wins: dict[str, list[Grade]] = {}
-    for row in (
-        _graded(person).filter(name__in=names, points=F("max_points")).only("name", "result")
-    ):
-        if grade := row.grade:
-            wins.setdefault(row.name, []).append(grade)
-    for name, win in _won(person).filter(name__in=names).values_list("name", "best_win"):
-        wins.setdefault(name, []).append(msgspec.convert(win, Grade))
-    return wins
+def last_worked_at(row: AttemptTask) -> datetime:
+    """Return when a learner last did something in a task."""
+    worked_s = row.commands[-1]["at"] if row.commands else 0
+    started_at: datetime = row.attempt.started_at
+    return started_at + timedelta(seconds=worked_s)
 
 
 def own_attempts(person: Person) -> QuerySet[Attempt]:

@@ -1,12 +1,12 @@
 """Limits for attempts at tasks. Use them as `limits.NAME`, so that tests can lower them."""
 
-DRILL_TASKS = 5
-DRILL_S = 30 * 60
-"""The length of a drill."""
+SHORT_EXAM_TASKS = 5
+SHORT_EXAM_S = 30 * 60
+"""The length of the short practice exam."""
 
 RESUMABLE_SHOWN_MAX = 2
 PAST_ATTEMPTS_SHOWN_MAX = 30
-"""How many unfinished practice tasks and finished attempts the catalog lists, newest first."""
+"""How many unfinished tasks Practice lists, and how many results Your progress lists, newest first."""
 
 HEARTBEAT_S = 3
 """How often the site records that it's up, at most, while a timed attempt is running."""

@@ -15,13 +15,13 @@ from clusterlab.disclosure import Withheld, withheld_from
 from clusterlab.runtime.models import Lab, Link
 from simulation.scenarios.runner import Snapshot
 
-PRACTICE, DRILL, EXAM = "practice", "drill", "exam"
+PRACTICE, EXAM = "practice", "exam"
 UNOPENED, PENDING, GRADED, FAILED = "unopened", "pending", "graded", "failed"
 """Grading states. A task that is pending or failed has no score yet, and never counts as zero."""
 NOT_GRADED = "not-graded"
 """Checking the task exceeded the work budget. It earns nothing, or overloading a lab could raise a grade."""
 ON_THE_CLOCK = models.Q(finished_at=None, limit_s__gt=0)
-"""Selects the drills and exams that are running."""
+"""Selects the exams that are running."""
 TASK, ALERT = "task", "alert"
 """The kinds of exercise that the rules for attempts tell apart. See kinds.py."""
 IS_ALERT = models.Q(kind=ALERT)
@@ -57,7 +57,7 @@ class Heartbeat(models.Model):
 
 
 class Attempt(models.Model):
-    """One practice task, drill or exam."""
+    """One practice task or exam."""
 
     id = models.CharField(primary_key=True, max_length=20, default=new_attempt_id)
     person = models.ForeignKey(Person, on_delete=models.CASCADE, related_name="attempts")

@@ -26,7 +26,7 @@ UNTRIED_SCORE = 0.5
 
 
 def pick_variant(name: str) -> Task | None:
-    """Return a new variant of a task. A bundled encore is the same for everyone, so that costs can be compared."""
+    """Return a new variant of a task. A bundled survival task has one, so that costs can be compared."""
     sample = all_tasks().get(name)
     if sample and sample.definition.survival and sample.source == BUNDLED:
         return sample
@@ -44,13 +44,14 @@ def pick_exam(person: Person | None) -> list[str]:
     return random.sample(chosen, len(chosen))
 
 
-def pick_drill(person: Person | None) -> list[str]:
-    """Return the tasks for a drill: two from each topic, starting with the weakest."""
+def pick_short_exam(person: Person | None) -> list[str]:
+    """Return the tasks for a short exam: two from each topic, starting with the weakest."""
     scores = history.topic_scores(person) if person else {}
     shares = {topic: points / most for topic, (points, most) in scores.items() if most}
     weakest = random.sample(list(TOPICS), len(TOPICS))
     weakest.sort(key=lambda topic: shares.get(topic, UNTRIED_SCORE))
-    return _take_turns(person, listed_tasks(), weakest, lambda _, n: n // 2)[: limits.DRILL_TASKS]
+    names = _take_turns(person, listed_tasks(), weakest, lambda _, n: n // 2)
+    return names[: limits.SHORT_EXAM_TASKS]
 
 
 def _take_turns(
@@ -72,7 +73,7 @@ def pick_missed(attempt: Attempt) -> list[str]:
     short = attempt.tasks.filter(kind__in=[name for name, each in KINDS.items() if each.is_short])
     scores = short.values_list("name", "points", "max_points")
     lost = {name: points - most for name, points, most in scores if points not in (None, most)}
-    return sorted(lost, key=lost.__getitem__)[: limits.DRILL_TASKS]
+    return sorted(lost, key=lost.__getitem__)[: limits.SHORT_EXAM_TASKS]
 
 
 def _freshest_first(person: Person | None, names: Iterable[str]) -> list[str]:

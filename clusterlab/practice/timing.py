@@ -1,4 +1,4 @@
-"""The clock of a drill or an exam. It stops while the site can't run the learner's lab.
+"""The clock of an exam. It stops while the site can't run the learner's lab.
 
 While a timed attempt is running, web servers, the sweep and the learners' requests record a heartbeat, which stops
 or restarts each attempt's clock. A long gap between heartbeats means that the database or the web servers were

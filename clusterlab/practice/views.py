@@ -24,24 +24,25 @@ from clusterlab.practice import (
 )
 from clusterlab.practice.actions import Refusal
 from clusterlab.practice.kinds import kind_for
-from clusterlab.practice.models import DRILL, EXAM, PRACTICE, AttemptTask, SavedWork
+from clusterlab.practice.models import EXAM, PRACTICE, AttemptTask, SavedWork
 from clusterlab.runtime.labs import lifecycle
 
 
 @require_POST
 def start(request: HttpRequest) -> HttpResponse:
-    """Start an attempt, or resume the drill or exam that is already running."""
+    """Start an attempt, or resume the exam that is already running."""
     mode, person = request.POST.get("mode", ""), visitors.get_person(request)
-    limit_s = {PRACTICE: 0, DRILL: limits.DRILL_S, EXAM: settings.EXAM_MINUTES * 60}.get(mode)
+    exam_s = limits.SHORT_EXAM_S if _is_short(request) else settings.EXAM_MINUTES * 60
+    limit_s = {PRACTICE: 0, EXAM: exam_s}.get(mode)
     try:
         if limit_s is None:
-            raise Refusal(gettext("Choose practice, a drill or an exam."), 400)
+            raise Refusal(gettext("Choose a task or the practice exam."), 400)
         if mode != EXAM:
             actions.require_no_exam(person)
         chosen = request.POST.get("task", "")
         if mode == PRACTICE and (url := coursework.hooks.homework_url(request, chosen)):
             return redirect(f"{url}?from=practice")
-        if limit_s and (running := attempts.running_attempt(person)):
+        if limit_s and (running := attempts.running_exam(person)):
             return redirect(attempts.resume_url(running))
         sample = listed_tasks().get(chosen) if mode == PRACTICE else None
         if sample and (response := kind_for(sample).open_in_practice(request, sample)):
@@ -58,16 +59,21 @@ def start(request: HttpRequest) -> HttpResponse:
     return visitors.set_person_cookie(redirect(attempts.resume_url(attempt)), token)
 
 
+def _is_short(request: HttpRequest) -> bool:
+    """An exam on what an earlier one missed is short too."""
+    return "short" in request.POST or "from" in request.POST
+
+
 def _task_names(request: HttpRequest, person: Person | None, mode: str) -> list[str]:
     if mode == PRACTICE:
         return [request.POST.get("task", "")]
-    if mode == EXAM:
+    if not _is_short(request):
         return selection.pick_exam(person)
     if "from" in request.POST:
         earlier = attempts.find_attempt(request, request.POST["from"])
         actions.require_released(earlier)
         return selection.pick_missed(earlier)
-    return selection.pick_drill(person)
+    return selection.pick_short_exam(person)
 
 
 @never_cache

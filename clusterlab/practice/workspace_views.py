@@ -42,7 +42,6 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
             "minutes": task.definition.minutes,
             "language": task.only_in or language,
             "view": "nodes" if current.topic == "cluster" else "apps",
-            "survival": task.definition.survival,
             "job": task.job,
             "origin": "",
             "file": next(iter(task.definition.files), "") if kind.opens_file else "",

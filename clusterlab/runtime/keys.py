@@ -47,7 +47,7 @@ def last_working(host: str) -> str:
 
 
 def deadline(lab: str) -> str:
-    """The Unix time from which the lab of a drill or an exam refuses commands."""
+    """The Unix time from which the lab of an exam refuses commands."""
     return f"{_OURS}deadline:{lab}"
 
 

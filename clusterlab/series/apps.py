@@ -10,8 +10,4 @@ class SeriesConfig(AppConfig):
 
     def ready(self) -> None:
         """Register with the apps that this one builds on."""
-        from clusterlab.practice import series_hooks
         from clusterlab.series import day_kind, job_kind  # noqa: F401
-        from clusterlab.series.hooks import Hooks
-
-        series_hooks.series = Hooks()

@@ -12,7 +12,6 @@ from django.utils.translation import get_language, gettext
 from clusterlab.accounts.models import Person
 from clusterlab.lessons.pages.left_off import (
     DAY,
-    ENCORE,
     JOB,
     Activity,
     NextStep,
@@ -21,14 +20,18 @@ from clusterlab.lessons.pages.left_off import (
 )
 from clusterlab.lessons.runs import own_shop
 from clusterlab.practice import attempts, coursework
+from clusterlab.practice.history import last_worked_at
 from clusterlab.practice.models import PRACTICE, AttemptTask
-from clusterlab.practice.survival_path import describe_next_encore, last_worked_at
 from clusterlab.series import progress
 from clusterlab.series.catalog import SHOP_JOBS, WEEK, Series, Step, find_step
 from clusterlab.series.nights import offer_night
 
 LONG_AGO = datetime.fromtimestamp(0, UTC)
 """Before anything that a learner has really begun."""
+
+
+def _has_work(row: AttemptTask) -> bool:
+    return bool(row.commands or row.won_shop or row.hints)
 
 
 class Place:
@@ -39,9 +42,11 @@ class Place:
         rows = progress.list_rows(person, series).annotate(is_assigned=is_assigned)
         rows = rows.select_related("attempt").defer("variant", "result", "receipt")
         self.person, self.steps = person, series.list_steps()
-        self.rows: list[Any] = sorted(rows, key=last_worked_at)
+        self.rows: list[Any] = sorted(rows, key=lambda row: (_has_work(row), last_worked_at(row)))
         self.won = {row.name for row in self.rows if progress.is_won(row)}
         self.latest: AttemptTask | None = self.rows[-1] if self.rows else None
+        """The attempt that they worked on last, or else the one that they looked at last."""
+        self.is_glance = not (self.latest and _has_work(self.latest))
         furthest = max((e.number for e in self.steps if e.task_name in self.won), default=0)
         self.upcoming = next(iter(self.steps[furthest:]), None)
         """The step after the furthest win."""
@@ -123,24 +128,10 @@ def describe_job(place: Place, job: Step) -> NextStep:
         return step(label=gettext("Continue job %(number)s") % number, href=href)
     return step(
         label=gettext("Start job %(number)s") % number,
-        href=reverse("tasks") + "#jobs",
+        href=f"/#{job.name}",
         start=reverse("attempt-start"),
         fields={"mode": PRACTICE, "task": job.name},
     )
-
-
-def list_jobs(person: Person | None) -> list[dict[str, Any]]:
-    """Return the jobs in order, as Practice lists them."""
-    place = Place(person, SHOP_JOBS)
-    return [
-        {
-            "name": step.name,
-            "text": SHOP_JOBS.task_of(step).texts[get_language()],
-            "is_solved": step.task_name in place.won,
-            "is_next": step == place.upcoming,
-        }
-        for step in filter(SHOP_JOBS.is_offered, place.steps)
-    ]
 
 
 @receiver(find_job_step)
@@ -152,18 +143,15 @@ def offer_job(person: Person | None, name: str, **_: object) -> NextStep | None:
 
 @receiver(find_activities)
 def find_series(person: Person | None, **_: object) -> list[Activity]:
-    """Return the week, the jobs and what follows them, unless an exam has closed them."""
+    """Return the week and the jobs, unless an exam has closed them."""
     if attempts.running_exam(person):
         return []
-    return [*_list_week(Place(person, WEEK)), *_list_jobs(Place(person, SHOP_JOBS))]
+    return [_find_week(Place(person, WEEK)), *_list_jobs(Place(person, SHOP_JOBS))]
 
 
-def _list_week(place: Place) -> list[Activity]:
-    week = Activity(DAY, place.latest and last_worked_at(place.latest), partial(next_day, place))
-    if place.latest is None:
-        return [week]
-    # Someone who has finished the week is past lesson 1, so the encores come before it.
-    return [week, Activity(ENCORE, LONG_AGO, partial(describe_next_encore, place.person, None))]
+def _find_week(place: Place) -> Activity:
+    at = place.latest and last_worked_at(place.latest)
+    return Activity(DAY, at, partial(next_day, place), place.is_glance)
 
 
 def _list_jobs(place: Place) -> list[Activity]:
@@ -179,5 +167,9 @@ def _list_jobs(place: Place) -> list[Activity]:
         return offer_night(place.person, job) if is_won else None
 
     upcoming = (place.upcoming and find_step(place.upcoming.name)) if is_won else job
-    later = [Activity(JOB, LONG_AGO, partial(describe_job, place, upcoming))] if upcoming else []
-    return [Activity(JOB, row.attempt.finished_at or last_worked_at(row), go_on), *later]
+    at = row.attempt.finished_at or last_worked_at(row)
+    found = [Activity(JOB, at, go_on, place.is_glance)]
+    if upcoming:
+        start = partial(describe_job, place, upcoming)
+        found.append(Activity(JOB, LONG_AGO, start, place.is_glance))
+    return found

@@ -35,7 +35,7 @@ def offer_night(person: Person | None, step: Step) -> NextStep | None:
         title=step.series.name_night(step),
         sentence=setting.goals[get_language()],
         label=gettext("Take the 3 a.m. alert"),
-        href=reverse("week") if step.series is WEEK else reverse("tasks") + "#jobs",
+        href=reverse("week") if step.series is WEEK else f"/#{step.name}",
         start=reverse("night"),
         fields={"after": step.name},
     )

@@ -25,7 +25,6 @@ def start_day(request: HttpRequest) -> HttpResponse:
         return refusal_page(request, actions.Refusal(message, 404))
     targets = WEEK.day_of(step).file.disaster.each
     options = {"off": fields["off"]} if fields.get("off") in targets else {}
-    options |= {"present": "1"} if fields.get("present") else {}
     return open_step(request, step, fields.get("shop") == "known", urlencode(options))
 
 

@@ -17,7 +17,6 @@ from clusterlab.labs.links import get_link_or_404
 from clusterlab.labs.masked_responses import masks_secrets
 from clusterlab.labs.results import refuse
 from clusterlab.lessons.pages.next_steps import choose_next_step
-from clusterlab.practice.survival_path import next_level
 from clusterlab.runtime.labs import forks, lifecycle, what_if
 from clusterlab.runtime.models import Lab, Link
 from clusterlab.why import jobs, limits
@@ -91,7 +90,7 @@ def rematch(request: HttpRequest, lab_id: str) -> HttpResponse:
         return refuse(render_sentence(refused.reason, gettext), 409)
     person = visitors.get_person(request)
     step = msgspec.to_builtins(choose_next_step(person, get_language()))
-    return JsonResponse({"lab": link.lab_id, "next": next_level(person), "next_step": step})
+    return JsonResponse({"lab": link.lab_id, "next_step": step})
 
 
 def _fork(ticket: Ticket, *, is_before_failure: bool) -> Link:

@@ -1,8 +1,6 @@
-// Home and the covers of lessons: pages that work without this. Here terms get their explanations, and the
-// card about one's progress goes away as menus do.
+// Home, Your progress and the covers of lessons: pages that work without this. Here terms get their explanations.
 
 import { startCopyButtons } from "./ui/clipboard.ts";
-import { closeMenusOnLeave } from "./ui/menu.ts";
 import { startTooltips } from "./ui/tooltip.ts";
 import { glossary, parts } from "./core/glossary.js";
 
@@ -34,4 +32,3 @@ for (const link of document.querySelectorAll("a[data-play]")) link.addEventListe
 startTooltips();
 glossary().then(() => document.querySelectorAll("[data-terms]").forEach(mark));
 startCopyButtons();
-closeMenusOnLeave();

@@ -310,7 +310,7 @@ def test_a_task_and_an_exam_in_a_zoomed_window(visit: Visit) -> None:
 
     exam = Exam(visitor, [find_task("fix-a-service", seed) for seed in (1, 2)])
     page.goto(f"{visitor.site.url}/tasks")
-    press(page, "Start the exam")
+    page.locator("#full-exam").press("Enter")
     expect(page.get_by_role("timer")).to_be_visible()
     # A request that is intercepted as the page closes would fail the next test.
     page.unroute_all(behavior="wait")

@@ -31,7 +31,7 @@ def test_a_short_exam_from_the_catalog_to_the_results(visit: Visit) -> None:
     page.goto(f"{site.url}/tasks")
     assert visitor.axe_violations() == []
 
-    page.get_by_role("button", name="Start the exam").click()
+    page.locator("#full-exam").click()
     numbers = page.get_by_role("navigation", name="Tasks").get_by_role("link")
     expect(numbers).to_have_count(2)
     exam.run("request http://shop.local/")

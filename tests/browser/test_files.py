@@ -149,7 +149,7 @@ def test_an_exam_gives_no_help_with_a_file_and_grades_the_latest_edits(visit):
     tasks = [find_task("update-an-old-manifest", seed) for seed in (1, 2)]
     Exam(visitor, tasks)
     page.goto(f"{visitor.site.url}/tasks")
-    page.get_by_role("button", name="Start the exam").click()
+    page.locator("#full-exam").click()
 
     for number, task in enumerate(tasks, 1):
         page.wait_for_url(f"**/{number}")

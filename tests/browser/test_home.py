@@ -42,8 +42,8 @@ def test_axe_finds_no_violations_on_the_home_lesson_and_error_pages(
     assert visitor.axe_violations() == []
 
     start_first_lesson(visitor)
-    page.locator("#me > summary").click()
-    for each in page.locator("#me details summary").all():
+    page.locator(".me").click()
+    for each in page.locator(".account-actions summary").all():
         each.click()
     assert visitor.axe_violations() == []
 
@@ -134,7 +134,7 @@ def check_progress_transfers_to_another_device_after_a_mistyped_code(
     visitor: Visitor, visit: Visit
 ) -> None:
     here = open_home(visitor).page
-    here.locator("#me > summary").click()
+    here.locator(".me").click()
     here.get_by_text("Continue on another device", exact=True).click()
     here.get_by_role("button", name="Get a code").click()
     code = here.locator("#given").inner_text()
@@ -155,14 +155,14 @@ def check_progress_transfers_to_another_device_after_a_mistyped_code(
 
 def check_deleting_your_data_warns_first_and_resets_the_home_page(visitor: Visitor) -> None:
     page = open_home(visitor).page
-    page.locator("#me > summary").click()
+    page.locator(".me").click()
     page.get_by_text("Delete my data").click()
     expect(page.get_by_text("You can’t undo this.")).to_be_visible()
 
     page.get_by_role("button", name="Delete everything").click()
 
     expect(page.locator(".primary")).to_have_text("Pull the plug")
-    expect(page.locator("#me")).to_have_count(0)
+    expect(page.locator(".me")).to_have_count(0)
 
 
 def test_a_learners_progress_from_start_to_deletion(visit: Visit) -> None:
@@ -194,3 +194,20 @@ def test_a_review_can_be_taken_by_keyboard_on_a_phone(visit: Visit) -> None:
     expect(page.get_by_role("listitem").first).to_contain_text("Back tomorrow")
     assert visitor.axe_violations() == []
     expect(open_home(visitor).page.get_by_role("link", name="Start the review")).to_have_count(0)
+
+
+@pytest.mark.parametrize(("width", "height"), [(390, 664), (1366, 650)])
+def test_the_first_screen_leads_to_the_jobs_and_to_testing_your_own_manifests(
+    visit: Visit, width: int, height: int
+) -> None:
+    page = open_home(visit(width=width, height=height)).page
+    jobs = page.get_by_role("link", name="Deploy a whole shop")
+    own = page.get_by_role("button", name="Test your own manifests")
+    for each in (jobs, own):
+        expect(each).to_be_in_viewport(ratio=1)
+
+    jobs.click()
+    expect(page.get_by_role("button", name="Ship the shop")).to_be_in_viewport()
+
+    own.click()
+    expect(page.get_by_role("tab", name="Chaos test")).to_have_attribute("aria-selected", "true")

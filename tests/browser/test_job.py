@@ -12,7 +12,8 @@ pytestmark = pytest.mark.slow
 def test_a_learner_ships_the_shop_from_an_empty_file_and_is_paged_about_it(visit: Visit):
     visitor = visit(width=1366, height=650)
     page = visitor.page
-    page.goto(f"{visitor.site.url}/tasks")
+    page.goto(f"{visitor.site.url}/")
+    page.get_by_role("link", name="Deploy a whole shop").click()
     page.get_by_role("button", name="Ship the shop").click()
     visitor.wait_for_prompt()
 

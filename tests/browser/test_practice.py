@@ -27,5 +27,5 @@ def test_a_phone_shows_a_task_to_start_without_scrolling(visit):
     visitor = visit(width=390, height=664)
     visitor.page.goto(f"{visitor.site.url}/tasks")
     expect(visitor.page.get_by_role("button", name="Start this task")).to_be_in_viewport(ratio=1)
-    expect(visitor.page.get_by_role("button", name="Survive any one")).to_be_in_viewport()
+    expect(visitor.page.locator("#full-exam")).to_be_in_viewport()
     expect(visitor.page.locator("main").get_by_role("link", name="On call")).to_be_in_viewport()

@@ -59,7 +59,8 @@ def test_a_visitor_goes_from_the_home_page_through_two_levels_without_typing(vis
     read(visitor, re.compile(r"Before7,\d{3}Now0.*The best known cost"), "#receipt")
     assert visitor.axe_violations() == []
 
-    press(visitor, "Start encore 2")
+    press(visitor, "All tasks")
+    page.get_by_role("button", name="Survive the lunch rush").click()
     read(visitor, "web got 180 requests a second, and each pod can serve 65.")
     press(visitor, "Try to prevent it", "Rules")
     read(visitor, "cart gets 100", "#rules")
@@ -73,7 +74,7 @@ def test_a_visitor_goes_from_the_home_page_through_two_levels_without_typing(vis
     read(visitor, "no request failed")
     expect(page.locator("#receipt")).to_contain_text("Before")
     page.goto(f"{visitor.site.url}/tasks")
-    expect(page.locator("#survival .solved")).to_have_count(2)
+    expect(page.locator(".task-list .full")).to_have_count(2)
     assert visitor.errors == []
 
 

@@ -17,7 +17,7 @@ from clusterlab.courses.views.student_data import _collect
 from clusterlab.labs.protocol import without_diagnosis
 from clusterlab.practice import attempts, task_labs
 from clusterlab.practice.kinds import KINDS
-from clusterlab.practice.models import DRILL, PRACTICE, Attempt
+from clusterlab.practice.models import PRACTICE, Attempt
 from simulation.lab import queries
 from tests.support.server.assigned_alerts import ALERT, finish_jobs
 from tests.support.server.assignments import OTHER, form_for
@@ -80,7 +80,7 @@ def enter(browser: Client, student: Student, name: str, entrance: str):
     if entrance == "missed":
         earlier = attempts.start_attempt(person_of(browser), PRACTICE, [all_tasks()[name]])
         attempts.finish(earlier)
-        return browser.post("/tasks/start", {"mode": DRILL, "from": earlier.id})
+        return browser.post("/tasks/start", {"mode": EXAM, "from": earlier.id})
     if entrance == "practice exam":
         attempt = attempts.start_attempt(person_of(browser), EXAM, [all_tasks()[name]], 600)
         return browser.get(f"/tasks/attempts/{attempt.id}")

@@ -4,9 +4,12 @@ import gzip
 import json
 import secrets
 
+import msgspec
 import pytest
 from django.test import Client
 
+from clusterlab.content.tasks.grader import Grade
+from clusterlab.content.tasks.level import cost_of
 from clusterlab.content.tasks.registry import listed_tasks
 from clusterlab.courses import dates
 from clusterlab.courses.models import FOR_GRADE
@@ -199,7 +202,6 @@ def test_a_verdict_says_when_the_budget_or_a_rule_decided(lines, outcome, expect
     report = play(learner, "try")
 
     assert report["outcome"] == outcome and expected in report["headline"] + report["detail"]
-    assert report["next"] == FIRST
 
 
 def test_a_verdict_gives_credit_for_the_opening_disaster_when_another_one_decides():
@@ -239,11 +241,14 @@ def test_the_cheapest_win_is_saved_while_the_attempt_stays_open():
     for web, cost in ((3, 1250), (2, 1000), (3, 1250)):
         learner.run(*scale(web=web, pay=2))
         report = play(learner, "try")
-        assert (report["outcome"], report["cost"], report["next"]) == ("won", cost, SECOND)
+        assert (report["outcome"], report["cost"]) == ("won", cost)
     learner.act("reset")
 
     page = learner.client.get("/tasks")
-    assert "Your best: 1000m" in page.text and not page.context["running"]
+    assert "Best: 4 / 4" in page.text and not page.context["running"]
+    assert (
+        cost_of(learner.row.task.definition, msgspec.convert(learner.row.best_win, Grade)) == 1000
+    )
     assert not learner.state()["is_finished"]
 
 

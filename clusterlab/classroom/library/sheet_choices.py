@@ -8,7 +8,6 @@ from clusterlab.classroom.library import demos
 from clusterlab.classroom.models import LibraryFile
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets import generator, registry
-from clusterlab.content.tasks.registry import survival_tasks
 from simulation.kernel.reasons import Refused
 from simulation.scenarios import catalogue
 from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
@@ -45,8 +44,6 @@ def read_choice(request: HttpRequest) -> Choice:
         return Choice(kind, generator.generate_for_lesson(all_lessons()[name]))
     if kind in ("demo", "scenario") and name in catalogue.names():
         return Choice(kind, demos.demo_sheet(name))
-    if kind == "survival" and name in survival_tasks():
-        return Choice(kind, f"# survival-challenge: {name}\n\ncue\n")
     if kind == "file" and request.POST.get("text", "").strip():
         return Choice(kind, request.POST["text"])
     if kind == "library" and name.isprintable():

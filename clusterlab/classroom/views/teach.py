@@ -25,7 +25,6 @@ from clusterlab.content.sheets import attachments, generator, headers
 from clusterlab.content.sheets import registry as bundled_sheets
 from clusterlab.content.sheets.cues import localize
 from clusterlab.content.tasks import registry as tasks
-from clusterlab.content.week.registry import all_days
 from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.lessons.pages import home
@@ -75,9 +74,7 @@ def _open(request: HttpRequest, is_rehearsal: bool) -> HttpResponse:
         if choice.is_own:
             room = _open_own_sheet(request, choice, is_rehearsal)
         else:
-            room = _open_sheet(
-                request, choice.text, is_rehearsal, choice.kind in ("demo", "survival")
-            )
+            room = _open_sheet(request, choice.text, is_rehearsal, choice.kind == "demo")
     except (ScriptError, opening_checks.InvalidSheet) as mistake:
         if choice is not None and choice.file is not None:
             return pages.redirect_to_errors(request, choice.file)
@@ -142,8 +139,6 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
             (title, [lesson_row(each, language) for each in lessons])
             for title, lessons in groupby(registry.all_lessons().values(), courses.group_title)
         ],
-        "days": {each.name: each.texts[language] for each in all_days()},
-        "challenges": {name: task.texts[language] for name, task in tasks.survival_tasks().items()},
         "mistakes": [*registry.school_problems(), *tasks.school_problems()],
         "own_sheets": [each for each in files if each.kind == LibraryFile.SHEET],
         "manifests": [each for each in files if each.kind == LibraryFile.MANIFEST],

@@ -42,7 +42,7 @@ DIRECTIONS = LOWER, HIGHER = "lower", "higher"
 MEASURE_UNITS = ("count", "seconds", "millicores", "mebibytes")
 RESULT_VALUES = ("before", "after", "change")
 """The values that a result's headline can use."""
-SURVIVAL_TITLE = gettext_noop("Encores")
+SURVIVAL_TITLE = gettext_noop("Survive a failure")
 
 
 class Budget(Record):
@@ -168,7 +168,7 @@ class Definition(Record):
     """Whether anyone can practice the task. An unlisted task can only be assigned in a course."""
     chaos: ChaosSetup = ChaosSetup()
     survival: int = 0
-    """The task's place among the survival challenges, which drills and the practice exam leave out."""
+    """The task's place among the survival tasks, which the practice exam leaves out."""
     result: Result | None = None
     tradeoff: Tradeoff | None = None
     cycle: Span = 0

@@ -82,7 +82,7 @@ def start(student: Student, assignment: Assignment, task: str = "") -> Attempt:
     """Start an exam or one homework task, or return the attempt that is already open. Raise Refusal if not allowed."""
     is_exam = assignment.kind == EXAM
     # This also finishes a timed attempt whose time has run out.
-    attempts.running_attempt(student.person)
+    attempts.running_exam(student.person)
     unfinished = attempts_at(student, assignment).filter(finished_at=None)
     if not is_exam:
         require_no_exam(student.person)
@@ -146,7 +146,7 @@ def _begin_exam(submission: Submission, person: Person) -> None:
     if submission.is_finished or submission.is_grading:
         raise Refusal(gettext("You’ve already taken this exam."))
     if person.attempts.filter(practice.ON_THE_CLOCK).exists():
-        raise Refusal(gettext("Another drill or exam is still running. Submit it first."))
+        raise Refusal(gettext("Another exam is still running. Submit it first."))
     submission.is_grading = True
     submission.save()
 

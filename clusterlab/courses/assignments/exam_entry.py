@@ -43,7 +43,7 @@ def needs_admission(student: Student, exam: Assignment) -> bool:
 
 def enter(request: HttpRequest, student: Student, exam: Assignment) -> Attempt:
     """Start an exam in this browser, continue it, or move it here. Raise Refusal if that isn't allowed."""
-    running = attempts.running_attempt(student.person)
+    running = attempts.running_exam(student.person)
     work = AssignedAttempt.objects.filter(attempt=running, submission__assignment=exam).first()
     if work is None and needs_admission(student, exam):
         message = gettext(

@@ -111,9 +111,9 @@ def load_seat(student: Student, exam: Assignment) -> Seat:
 def reopen(staff: Staff, exam: Assignment, student: Student) -> None:
     """Let a student continue a submitted exam with its clusters and its remaining time. Raise Refusal if they can't."""
     timing.record_heartbeat()
-    attempts.running_attempt(student.person)
+    attempts.running_exam(student.person)
     with transaction.atomic():
-        # Starting an exam or a drill takes this lock too.
+        # Starting an exam takes this lock too.
         Person.objects.select_for_update().filter(pk=student.person_id).first()
         seat = load_seat(student, exam)
         if (work := seat.work) is None or seat.state != SUBMITTED:
@@ -121,7 +121,7 @@ def reopen(staff: Staff, exam: Assignment, student: Student) -> None:
         attempt = work.attempt
         attempts.lock(attempt)
         if attempt.person.attempts.filter(ON_THE_CLOCK).exists():
-            message = gettext("%(name)s has to submit another drill or exam first.")
+            message = gettext("%(name)s has to submit another exam first.")
             raise Refusal(message % {"name": student})
         if attempt.tasks.filter(lab=None, graded_seq__isnull=False).exists():
             message = gettext("%(name)s’s clusters have expired. Allow a retake instead.")

@@ -91,8 +91,8 @@ def merge(staff: Staff, student_id: int, duplicate_id: int) -> None:
     duplicate.delete()
     if student.person and duplicate.person:
         # A person can only have one timed attempt.
-        for drill in duplicate.person.attempts.filter(ON_THE_CLOCK):
-            attempts.finish(drill)
+        for exam in duplicate.person.attempts.filter(ON_THE_CLOCK):
+            attempts.finish(exam)
         ownership.merge(duplicate.person, student.person, set())
     _merge_details(student, duplicate)
     if student.person_id:

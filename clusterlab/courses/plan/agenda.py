@@ -2,8 +2,6 @@
 
 from clusterlab.content.lessons.loader import Lesson
 from clusterlab.content.lessons.registry import all_lessons
-from clusterlab.content.week.registry import all_days
-from clusterlab.content.week.schema import Day
 from clusterlab.courses import dates
 from clusterlab.courses.models import LESSONS, Assignment, Course
 from clusterlab.courses.plan.calendar import Calendar
@@ -34,15 +32,6 @@ class Agenda:
         taught = (each for each in self._lesson_work() if self._span(each)[0] == index)
         names, known = dict.fromkeys(name for each in taught for name in each.items), all_lessons()
         return [known[name] for name in names if name in known]
-
-    def days(self, index: int) -> list[Day]:
-        """Return the days of Black Friday week that use a week's lessons. A plan ends with the other days."""
-        names = {each.name for each in self.lessons(index)}
-        work = self._lesson_work()
-        if self.course.starts_on and index == max((self._span(e)[0] for e in work), default=None):
-            assigned = {name for each in work for name in each.items}
-            names |= {day.lesson for day in all_days()} - assigned
-        return [day for day in all_days() if day.lesson in names]
 
     def _lesson_work(self) -> list[Assignment]:
         return [each for each in self.assignments if each.kind == LESSONS]

@@ -70,7 +70,7 @@ def _assignment_page(
     request: HttpRequest, student: Student, assignment: Assignment, refusal: Refusal | None = None
 ) -> HttpResponse:
     # This comes first because it finishes an exam whose time has run out.
-    running = attempts.running_attempt(student.person)
+    running = attempts.running_exam(student.person)
     adjustment = assignment.adjustments.filter(student=student).first()
     row = student_summary.Row(assignment, scoring.load_grade(student, assignment), adjustment)
     submission = assignment.submissions.filter(student=student).first()

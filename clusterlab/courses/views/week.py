@@ -44,7 +44,6 @@ def show_week(request: HttpRequest, staff: Staff) -> HttpResponse:
         "planned_day": agenda.calendar.day(index) if index > agenda.current else None,
         "lessons": lessons,
         "minutes": sum(each["minutes"] or 0 for each in lessons),
-        "days": {each.name: each.texts[language] for each in agenda.days(index)},
         "work": _describe_work(course, agenda.work(index)),
         "mistake": next(iter(most_common(list_settled(agenda.ended(index - 1)))), None),
         "has_last_week": index - 1 in weeks,

@@ -10,8 +10,8 @@ from django.utils.translation import gettext
 
 from clusterlab.accounts.models import OwnedLab, Person
 from clusterlab.content.lessons import courses, registry
-from clusterlab.content.lessons.loader import BASICS, PROJECT, REAL_APPS, Lesson
-from clusterlab.content.lessons.parts import PARTS
+from clusterlab.content.lessons.loader import BASICS, PROJECT, Lesson
+from clusterlab.content.lessons.parts import JOBS, PARTS
 from clusterlab.content.texts import to_plain_text
 from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.lessons import limits
@@ -30,7 +30,7 @@ def build_context(
 
     "courses" holds a `_course_section` for each built-in course, and "school" holds the school's lessons.
     "of_class" is a lesson that was unfinished when its class ended: the course continues after it, but it can
-    still be finished. "shortcut" is where the second course starts.
+    still be finished.
     "review" is the number of questions that are left in today's review. "labs" lists the learner's own labs.
     """
     runs = {run.lesson: run for run in Run.objects.filter(person=person)} if person else {}
@@ -52,22 +52,15 @@ def build_context(
         for course in courses.COURSES
         if (cards := [each for each in shown if each["course"] == course])
     ]
-    results = [each["challenge"] for each in [*shown, *school] if each["has_challenge"]]
     return {
         "courses": sections,
-        "challenges": {
-            "passed": sum(
-                each in (task_outcomes.UNAIDED, task_outcomes.SOLVED) for each in results
-            ),
-            "total": len(results),
-        },
         "school": school,
         "done": sum(each["done"] for each in sections),
         "step": step,
         "has_lessons": any(each["state"] != NEW for each in shown),
         "of_class": of_class if of_class and not (step and step.href == of_class["url"]) else None,
         "review": sum(not each.choice for each in spaced_review.todays_review(person)),
-        "shortcut": next((each for each in shown if each["course"] == REAL_APPS), None),
+        "first_job": JOBS[0],
         "labs": _labs(person) if person else [],
         "is_known": person is not None,
     }
@@ -81,7 +74,7 @@ def current_course(runs: Iterable[Run]) -> int:
         for run in runs
         if run.lesson in lessons and not lessons[run.lesson].structure.offered_after
     )
-    latest = max(counted, key=lambda run: run.changed_at, default=None)
+    latest = max(counted, key=lambda run: (run.has_work, run.changed_at), default=None)
     return lessons[latest.lesson].course if latest else BASICS
 
 

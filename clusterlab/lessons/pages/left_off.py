@@ -1,4 +1,4 @@
-"""Where a learner left off. The week, the encores and On call build on this app, so they answer a signal."""
+"""Where a learner left off. The week, the jobs, tasks and On call build on this app, so they answer a signal."""
 
 from collections.abc import Callable
 from datetime import datetime
@@ -7,7 +7,7 @@ from typing import NamedTuple
 import msgspec
 from django.dispatch import Signal
 
-DAY, JOB, LESSON, ENCORE, ALERT = KINDS = "day", "job", "lesson", "encore", "alert"
+DAY, JOB, LESSON, TASK, ALERT = KINDS = "day", "job", "lesson", "task", "alert"
 """In the order in which they're suggested to a learner who has nothing to continue."""
 
 find_activities = Signal()
@@ -41,3 +41,5 @@ class Activity(NamedTuple):
     """When they last worked on it, if ever."""
     find_step: Callable[[], NextStep | None]
     """Returns how it goes on, or None if it's over. It's only called if nothing more recent goes on."""
+    is_glance: bool = False
+    """Whether they only looked at it. Any real work comes first, however old."""

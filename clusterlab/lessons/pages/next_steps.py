@@ -33,15 +33,21 @@ JUST_NOW = datetime.max.replace(tzinfo=UTC)
 def choose_next_step(
     person: Person | None, language: str, ending: Lesson | None = None
 ) -> NextStep | None:
-    """Return how the learner's latest activity goes on. If it's over, the one before it does.
+    """Return how the learner's latest work goes on. If it's over, the one before it does.
 
     ending: a lesson to count as just finished, because its page is written before it ends.
     """
     others = [each for _, found in find_activities.send(Person, person=person) for each in found]
     week = [each for each in others if each.kind == DAY]
     activities = [*_Lessons(person, language, ending).list_activities(week), *others]
-    activities.sort(key=lambda each: (each.at or NEVER, -KINDS.index(each.kind)), reverse=True)
+    activities.sort(key=_rank, reverse=True)
     return next(filter(None, (each.find_step() for each in activities)), None)
+
+
+def _rank(activity: Activity) -> tuple[bool, datetime, int]:
+    """Real work outranks what the learner only looked at, which outranks what they've never opened."""
+    is_work = activity.at is not None and not activity.is_glance
+    return is_work, activity.at or NEVER, -KINDS.index(activity.kind)
 
 
 class _Lessons:
@@ -49,7 +55,7 @@ class _Lessons:
 
     def __init__(self, person: Person | None, language: str, ending: Lesson | None) -> None:
         runs = Run.objects.filter(person=person).order_by("-changed_at") if person else []
-        self.runs = {run.lesson: run for run in runs}
+        self.runs = {run.lesson: run for run in sorted(runs, key=lambda run: not run.has_work)}
         self.person, self.language, self.ending = person, language, ending
         self.done = {name for name, run in self.runs.items() if run.done_at}
         self.done |= {ending.name} if ending else set()
@@ -69,7 +75,8 @@ class _Lessons:
             if run.left_open or not is_open:
                 yield from self._after(lesson, run.changed_at, week)
             if is_open:
-                yield Activity(LESSON, run.changed_at, partial(self._describe, lesson))
+                describe = partial(self._describe, lesson)
+                yield Activity(LESSON, run.changed_at, describe, is_glance=not run.has_work)
         lessons = registry.course_lessons()
         if not self.done & lessons.keys():
             yield Activity(LESSON, None, partial(self._describe, next(iter(lessons.values()))))
@@ -80,6 +87,8 @@ class _Lessons:
         is_detour = bool(run and run.is_from_week)
         if is_detour:
             yield from (each._replace(at=at) for each in week)
+        if run and lesson is self.latest and (interrupted := self._find_interrupted(run)):
+            yield Activity(LESSON, at, partial(self._describe, interrupted))
         following, part = self._following(lesson), lesson.part
         ends_part = not (self.is_in_first_course or (following and following.part == part))
         # A learner who has gone on to another lesson has chosen to skip the job.
@@ -87,6 +96,16 @@ class _Lessons:
             yield Activity(JOB, at, partial(self._describe_job, part.job))
         if following:
             yield Activity(LESSON, None if is_detour else at, partial(self._describe, following))
+
+    def _find_interrupted(self, run: Run) -> Lesson | None:
+        """Return the unfinished lesson that the learner left in order to return to an earlier run."""
+        since = min(run.begun_at, run.done_at or run.begun_at)
+        for other in self.runs.values():
+            lesson = home.find_lesson(other.lesson)
+            is_later = other.begun_at > since and other.lesson not in self.done
+            if lesson and is_later and other.has_work and not other.left_open:
+                return lesson
+        return None
 
     def _describe_job(self, name: str) -> NextStep | None:
         replies = find_job_step.send(Person, person=self.person, name=name)

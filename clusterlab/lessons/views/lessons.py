@@ -105,7 +105,6 @@ def _home(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse:
     person = visitors.get_person(request)
     language = get_language()
     context = home.build_context(person, language, next_steps.choose_next_step(person, language))
-    context["is_enrolled"] = person is not None and ownership.is_student(person)
     context["written"] = preview.preview_context(preview.HOME)
     return disable_caching(render(request, "landing.html", {**context, **more}, status=status))
 
@@ -202,9 +201,16 @@ def _resume(pk: int, lesson: Lesson) -> Run:
 
 @require_safe
 def learned(request: HttpRequest) -> HttpResponse:
-    """Show the rules and terms that a learner has learned."""
-    context = review.build_context(visitors.get_person(request), get_language())
-    return disable_caching(render(request, "learned.html", context))
+    """Show everything that a learner has done, with the rules and terms that they've learned."""
+    return _progress(request, **review.build_context(visitors.get_person(request), get_language()))
+
+
+def _progress(request: HttpRequest, status: int = 200, **more: Any) -> HttpResponse:
+    """Render Your progress. An exam can close the rules, so only `learned` adds them."""
+    person = visitors.get_person(request)
+    context = home.build_context(person, get_language())
+    context["is_enrolled"] = person is not None and ownership.is_student(person)
+    return disable_caching(render(request, "learned.html", context | more, status=status))
 
 
 @require_safe
@@ -384,7 +390,7 @@ def _refused(reason: Reason, status: int) -> HttpResponse:
     return JsonResponse({"refused": {"key": reason.key, "params": reason.params}}, status=status)
 
 
-# --- transfer codes, which the home page shows and accepts
+# --- transfer codes, which Your progress shows and accepts
 
 
 @require_POST
@@ -393,7 +399,7 @@ def code(request: HttpRequest) -> HttpResponse:
     person = visitors.get_person(request)
     if person is None:
         return redirect("landing")
-    return _home(request, code=visitors.create_transfer_code(request.COOKIES[visitors.COOKIE]))
+    return _progress(request, code=visitors.create_transfer_code(request.COOKIES[visitors.COOKIE]))
 
 
 @require_POST
@@ -404,6 +410,7 @@ def enter(request: HttpRequest) -> HttpResponse:
         # Only the path is used, so this can't lead to another site.
         return redirect(f"{path[0]}?stay" if stays else path[0])
     given = request.POST.get("code", "")[:40]
+    show_form = _progress if visitors.get_person(request) else _home
     try:
         token = attempt(
             request,
@@ -413,8 +420,8 @@ def enter(request: HttpRequest) -> HttpResponse:
         )
     except TooManyAttempts as limit:
         # Clients rely on 404 for every code that is rejected.
-        return _home(request, status=404, unknown_code=given, retry_minutes=limit.minutes)
+        return show_form(request, status=404, unknown_code=given, retry_minutes=limit.minutes)
     if not token:
-        return _home(request, status=404, unknown_code=given)
+        return show_form(request, status=404, unknown_code=given)
     token = visitors.for_another_browser(token, stays)
     return visitors.set_person_cookie(redirect("landing"), token)

@@ -5,18 +5,19 @@ from collections.abc import Iterator
 from typing import Annotated, Literal
 
 import msgspec
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.utils.translation import get_language, gettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
-from clusterlab.content.tasks.level import Disaster, LevelTry
+from clusterlab.content.tasks.grader import Grade
+from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import TRIES, Job
 from clusterlab.labs import results
 from clusterlab.labs.client_json import decode_json
-from clusterlab.lessons.pages.next_steps import choose_next_step
-from clusterlab.practice import actions, attempts, limits, snapshots, survival_path
+from clusterlab.practice import actions, attempts, limits, snapshots
 from clusterlab.practice.kinds import kind_of
 from clusterlab.practice.models import AttemptTask, SavedWork
 from clusterlab.practice.snapshots import Cutoff
@@ -93,9 +94,7 @@ def _date_like_opening(row: AttemptTask, start: Snapshot) -> Snapshot:
 def _require_open(row: AttemptTask, move: Move) -> None:
     actions.require_no_exam(row.attempt.person)
     if not attempts.is_on_stage(row):
-        raise actions.Refusal(
-            gettext("Only a day of the week or an encore can be played here."), 403
-        )
+        raise actions.Refusal(gettext("This task has no failure to play."), 403)
     if row.attempt.finished_at:
         raise actions.Refusal(gettext("This attempt has ended."))
     if row.link is None:
@@ -161,16 +160,19 @@ def _play(
             yield from describe_progress(level, first, is_protected)
         report = describe_try(level, move.disaster, is_protected, shown=first)
         if level.grade.has_passed:
-            survival_path.save_win(row, level.grade)
+            _save_win(row, level.grade)
             report |= kind_of(row).keep_win(row, level, move.disaster)
-        moment = cutoff.seq + len(cutoff.waiting), cutoff.at
-        person = row.attempt.person
-        step = choose_next_step(person, get_language()) if level.grade.has_passed else None
-        yield report | {
-            "moment": moment,
-            "next": survival_path.next_level(person),
-            "next_step": step,
-        }
+        yield report | {"moment": (cutoff.seq + len(cutoff.waiting), cutoff.at)}
+
+
+@transaction.atomic
+def _save_win(row: AttemptTask, grade: Grade) -> None:
+    """Keep a passing try's grade, unless an earlier try in the same attempt cost less."""
+    this, definition = AttemptTask.objects.filter(pk=row.pk), row.task.definition
+    stored = this.select_for_update().values_list("best_win", flat=True).first()
+    wins = [msgspec.convert(stored, Grade), grade] if stored else [grade]
+    best = min(wins, key=lambda each: cost_of(definition, each) or 0)
+    this.update(best_win=msgspec.to_builtins(best))
 
 
 def _unprotected(start: Snapshot) -> Snapshot:

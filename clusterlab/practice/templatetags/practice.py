@@ -1,4 +1,4 @@
-"""Template tags for the home page: a drill or an exam whose clock is running, and the solved tasks."""
+"""Template tags for the home page and Your progress: a running exam, the solved tasks and the results."""
 
 from typing import Any
 
@@ -8,7 +8,8 @@ from django.http import HttpRequest
 from clusterlab.accounts import visitors
 from clusterlab.content.tasks import registry
 from clusterlab.practice import attempts, history
-from clusterlab.practice.catalog_views import describe_running
+from clusterlab.practice.catalog_views import describe_results, describe_running
+from clusterlab.practice.kinds import kind_for
 
 register = template.Library()
 
@@ -16,7 +17,7 @@ register = template.Library()
 @register.inclusion_tag("practice/running.html")
 def running_attempt(request: HttpRequest) -> dict[str, Any]:
     """Return the context for a banner that links to the visitor's timed attempt."""
-    attempt = attempts.running_attempt(visitors.get_person(request))
+    attempt = attempts.running_exam(visitors.get_person(request))
     return {"running": [describe_running(attempt)] if attempt else []}
 
 
@@ -27,16 +28,17 @@ def is_in_exam(request: HttpRequest) -> bool:
 
 
 @register.simple_tag
-def count_solved(request: HttpRequest) -> dict[str, dict[str, int]]:
-    """Return the `count` in which the visitor earned every point and the `total`, for `levels` and other `tasks`."""
+def count_solved(request: HttpRequest) -> dict[str, int]:
+    """Return the `count` of tasks in which the visitor earned every point, and the `total`."""
     person = visitors.get_person(request)
     best = history.best_scores(person) if person else {}
     solved = {name for name, (points, most) in best.items() if points == most}
-    # The home page shouldn't wait for all tasks to load if the visitor has never tried one.
-    listed = registry.listed_tasks() if best else {}
-    levels = {name for name, task in listed.items() if task.definition.survival}
-    tasks = {name for name, task in listed.items() if not task.job} - levels
-    return {
-        kind: {"count": len(names & solved), "total": len(names)}
-        for kind, names in (("levels", levels), ("tasks", tasks))
-    }
+    names = {n for n, task in registry.listed_tasks().items() if kind_for(task).is_in_practice}
+    return {"count": len(names & solved), "total": len(names)}
+
+
+@register.inclusion_tag("practice/past_results.html")
+def past_results(request: HttpRequest) -> dict[str, Any]:
+    """Return the context for the visitor's results, which an exam closes."""
+    person = visitors.get_person(request)
+    return describe_results(person) if person and not attempts.running_exam(person) else {}

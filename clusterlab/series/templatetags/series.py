@@ -1,4 +1,4 @@
-"""Template tags for the home page: the week, and the jobs in their course."""
+"""Template tags for the home page and Your progress: the week, and the jobs in their course."""
 
 from typing import Any
 
@@ -7,6 +7,7 @@ from django.http import HttpRequest
 from django.utils.translation import get_language
 
 from clusterlab.accounts import visitors
+from clusterlab.content.lessons.parts import JOBS
 from clusterlab.content.tasks import registry
 from clusterlab.labs.first_frame import load_frame
 from clusterlab.series import next_steps, progress
@@ -21,6 +22,12 @@ def list_passed_jobs(request: HttpRequest) -> set[str]:
     return progress.list_won(visitors.get_person(request), SHOP_JOBS)
 
 
+@register.simple_tag
+def count_jobs(request: HttpRequest) -> dict[str, int]:
+    """Return the `count` of jobs that the visitor has passed, and the `total`."""
+    return {"count": len(list_passed_jobs(request)), "total": len(JOBS)}
+
+
 @register.inclusion_tag("practice/job_card.html")
 def job_card(name: str, passed: set[str]) -> dict[str, Any]:
     """Return the context for the card that ends a part of the second course."""
@@ -29,6 +36,7 @@ def job_card(name: str, passed: set[str]) -> dict[str, Any]:
         "task": task,
         "text": task and task.texts[get_language()],
         "is_solved": name in passed,
+        "has_own_shop": not passed.isdisjoint(JOBS[: JOBS.index(name)]),
     }
 
 

@@ -3,7 +3,7 @@
 import { csrfToken } from "./lab.ts";
 
 export interface NextStep {
-  kind: "day" | "lesson" | "encore" | "alert";
+  kind: "day" | "job" | "lesson" | "task" | "alert";
   title: string;
   sentence: string;
   label: string;

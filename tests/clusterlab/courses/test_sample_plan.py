@@ -8,7 +8,6 @@ from clusterlab.content.lessons.parts import PARTS
 from clusterlab.content.lessons.registry import course_lessons
 from clusterlab.content.sheets.generator import class_minutes
 from clusterlab.content.tasks.registry import all_tasks
-from clusterlab.content.week.registry import all_days
 from clusterlab.courses.models import EXAM, LESSONS
 from clusterlab.courses.plan import sample
 from clusterlab.courses.plan.agenda import Agenda
@@ -58,8 +57,3 @@ def test_exams_and_homework_only_test_what_has_been_taught(agenda: Agenda) -> No
     assert assigned >= {each.job for each in PARTS if each.job}
     named = (f"{each.lessons} {each.tasks} {each.exam}" for each in sample.WEEKS)
     assert assigned == set(" ".join(named).split())
-
-
-def test_every_day_of_black_friday_week_is_linked_once(agenda: Agenda) -> None:
-    linked = [day.name for index in agenda.indexes for day in agenda.days(index)]
-    assert sorted(linked) == sorted(each.name for each in all_days())

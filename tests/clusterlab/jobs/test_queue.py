@@ -161,7 +161,7 @@ def test_a_persistent_job_that_keeps_failing_leaves_the_worker_that_people_wait_
 
 
 def test_periodic_work_runs_during_a_flood_of_chaos_tests(clock):
-    exam = Candidate("drill").open()
+    exam = Candidate("exam", short="").open()
     labs = [lifecycle.open_lab().lab_id for _ in range(20)]
     for lab in labs:
         start_test(lab)

@@ -56,8 +56,7 @@ def test_exams_are_grouped_by_assignment(admin_client, clock):
         attempt = Attempt.objects.create(person=student.person, mode="exam", limit_s=60 * minutes)
         submission = Submission.objects.create(student=student, assignment=exam)
         AssignedAttempt.objects.create(attempt=attempt, submission=submission)
-    for mode in ("exam", "drill"):
-        Attempt.objects.create(person=student.person, mode=mode, limit_s=1200)
+    Attempt.objects.create(person=student.person, mode="exam", limit_s=1200)
     clock.advance(600)
 
     assert "Midterm Cloud Computing 2 35 min Practice exam 1 10 min" in text_of(

@@ -2,6 +2,7 @@
 
 import pytest
 
+from clusterlab.lessons.models import Run
 from tests.support.server.on_call import Responder, link_to
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -12,14 +13,12 @@ def test_a_reviewed_cause_has_its_rule_listed_and_is_counted():
     learner = Responder(link_to("cant-pay", "selector-typo"))
     learner.enter(*learner.investigation.case.shortest, *learner.investigation.case.repair)
     assert learner.url not in learner.client.get("/learned").text
-    assert "Found on your own" not in learner.client.get("/tasks").text
 
     rule = learner.review("Service/pay", "selector")["rule"]
 
     page = learner.client.get("/learned").text
     assert learner.url in page and max(rule.split("`"), key=len) in page
-    assert "Found on your own: 1 of" in learner.client.get("/tasks").text
-    assert "On call causes found <b>1 / " in learner.client.get("/").text
+    assert "On call <b>1 / " in page
 
 
 @pytest.mark.slow
@@ -31,6 +30,7 @@ def test_one_alert_leads_back_to_the_lesson_unless_it_was_missed_and_two_lead_to
         return step["label"]
 
     client.post("/lesson/a-node-dies/start")
+    Run.objects.update(commands=["kubectl get nodes"])
 
     assert answer("Service/pay", "selector") == "Continue lesson 7"
     assert answer("Deployment/pay", "image") == "Same alert, new cause"

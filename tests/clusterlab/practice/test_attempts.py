@@ -15,9 +15,10 @@ from clusterlab.jobs.models import Job
 from clusterlab.practice import attempts, limits, selection, timing, upkeep
 from clusterlab.practice.models import FAILED, GRADED, Attempt
 from clusterlab.runtime.host.loop import Host
-from clusterlab.runtime.models import Lab
+from clusterlab.runtime.models import Lab, Link
 from simulation.kernel.units import MINUTE, SECOND
 from tests.support.server.candidate import TASK, Candidate, host_all_labs, run_jobs, stay_up
+from tests.support.server.migrations import migrate_again
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
@@ -61,13 +62,31 @@ def test_new_attempts_prefer_weak_topics_and_unseen_tasks() -> None:
     earlier.tasks.update(status=GRADED, opened_at=1)
     earlier.tasks.filter(topic="workloads").update(points=4)
 
-    drill = selection.pick_drill(person)
+    short = selection.pick_short_exam(person)
 
-    assert len(drill) == 5
-    assert {tasks[name].definition.topic for name in drill[:2]} == {"networking"}
-    assert not any(name.startswith("workloads") for name in drill)
-    assert not {"networking-a", "workloads-a"} & {*drill, *selection.pick_exam(person)}
+    assert len(short) == 5
+    assert {tasks[name].definition.topic for name in short[:2]} == {"networking"}
+    assert not any(name.startswith("workloads") for name in short)
+    assert not {"networking-a", "workloads-a"} & {*short, *selection.pick_exam(person)}
     assert selection.pick_missed(earlier) == ["networking-a"]
+
+
+def test_the_short_practice_exam_has_five_tasks_in_half_an_hour() -> None:
+    attempt = Candidate("exam", short="").attempt
+
+    assert (attempt.mode, attempt.tasks.count(), attempt.limit_s) == ("exam", 5, 1800)
+
+
+def test_a_stored_drill_goes_on_as_a_short_exam() -> None:
+    learner = Candidate("exam", short="").open()
+    Attempt.objects.update(mode="drill")
+    Link.objects.update(role=Link.OWNER)
+
+    migrate_again("practice", "0012_short_exams")
+
+    assert (learner.state()["mode"], learner.row.link.role) == ("exam", Link.EXAMINEE)
+    learner.act("submit")
+    assert "Practice exam" in learner.client.get(f"{learner.url}/results").text
 
 
 def test_starting_again_resumes_at_the_same_task(short_exam) -> None:
@@ -120,12 +139,11 @@ def test_an_exam_closes_every_source_of_help(settings) -> None:
         learner.act("check", 403)
         assert learner.state()["hints"] == learner.state()["checks"] == []
         assert learner.state()["is_closed_by_exam"] == (learner is practice)
-    for mode in ("practice", "drill"):
-        assert exam.client.post("/tasks/start", {"mode": mode, "task": TASK}).status_code == 403
+    assert exam.client.post("/tasks/start", {"mode": "practice", "task": TASK}).status_code == 403
 
     exam.act("submit")
     assert len(practice.act("hint")["hints"]) == 2
-    Candidate("drill", exam.client, **{"from": exam.id}).act("hint", 403)
+    Candidate("exam", exam.client, **{"from": exam.id}).act("hint", 403)
 
 
 def test_a_lost_preparation_is_queued_again_once(clock) -> None:
@@ -182,7 +200,7 @@ def test_recorded_commands_and_checks_are_limited(monkeypatch, settings) -> None
     assert learner.row.commands == [{"at": 0, "line": "apply", "file": "a: 1"}]
     assert "too many checks" in learner.act("check", 429)["error"]
     assert "too many labs" in learner.act("reset", 429)["error"]
-    assert learner.client.post("/tasks/start", {"mode": "drill"}).status_code == 429
+    assert learner.client.post("/tasks/start", {"mode": "exam"}).status_code == 429
 
 
 def test_a_command_that_is_sent_again_is_recorded_once() -> None:
@@ -204,7 +222,7 @@ def test_bad_requests_get_clear_errors() -> None:
         assert learner.client.get(url).status_code == 404
     assert stranger.post("/tasks/start", {"mode": "quiz"}).status_code == 400
     assert stranger.post("/tasks/start", {"mode": "practice", "task": "../x"}).status_code == 404
-    assert stranger.post("/tasks/start", {"mode": "drill", "from": learner.id}).status_code == 404
+    assert stranger.post("/tasks/start", {"mode": "exam", "from": learner.id}).status_code == 404
     assert Person.objects.count() == 1
 
 

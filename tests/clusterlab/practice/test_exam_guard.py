@@ -14,7 +14,7 @@ from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.labs import examinee
 from clusterlab.labs.protocol import build_host_message
 from clusterlab.lessons.models import Run
-from clusterlab.practice.models import DRILL, EXAM, Attempt
+from clusterlab.practice.models import EXAM, Attempt
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs.lifecycle import open_lab
 from clusterlab.runtime.messaging import mailbox
@@ -168,7 +168,6 @@ def test_free_labs_and_kubeconfigs_wait_until_the_exam_is_over() -> None:
     assert Client(headers={"host": "localhost"}).post("/").status_code == 302
 
     Attempt.objects.update(finished_at=timezone.now())
-    start_attempt(client, DRILL)
 
     assert [client.post(url).status_code for url in (kubeconfig, *pages)] == [200, 302, 302]
 

@@ -19,7 +19,7 @@ from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.labs import threads
 from clusterlab.practice import attempts, history
 from clusterlab.practice.limits import RECENT_TASKS
-from clusterlab.practice.models import DRILL, EXAM, FAILED, GRADED, PENDING, PRACTICE, Attempt
+from clusterlab.practice.models import EXAM, FAILED, GRADED, PENDING, PRACTICE, Attempt
 
 pytestmark = pytest.mark.django_db
 NAME = "fix-a-service"
@@ -97,7 +97,7 @@ def test_results_wait_for_a_classmates_submission(client, attempt, monkeypatch):
 
 
 def test_history_only_counts_graded_tasks_of_finished_attempts(person, attempt):
-    attempt(DRILL, HALF, {"status": PENDING}, {"status": FAILED}, {})
+    attempt(EXAM, HALF, {"status": PENDING}, {"status": FAILED}, {})
     attempt(EXAM, FULL, finish=False)
     assert history.topic_scores(person) == {"networking": (2, 4)}
     assert history.best_scores(person) == {NAME: (2, 4)}
@@ -135,7 +135,8 @@ def test_the_survival_topic_lists_only_the_survival_challenges(client):
     challenges = offered(client, topic="survival")
 
     assert {"survive-any-node", "survive-black-friday"} <= challenges
-    assert not challenges & offered(client)
+    assert challenges < offered(client)
+    assert "ship-the-shop" not in offered(client)
     assert "survive-black-friday" not in offered(client, topic="survival", level="easy")
 
 
@@ -153,10 +154,10 @@ def test_the_catalog_suggests_an_easy_task_until_it_is_solved(client, attempt):
 
 def test_your_progress_counts_each_fully_solved_task_once(client, attempt):
     attempt(PRACTICE, HALF)
-    assert "Practice tasks solved 0 /" in text(client.get("/"))
-    attempt(DRILL, FULL, FULL)
+    assert "Tasks 0 /" in text(client.get("/learned"))
+    attempt(EXAM, FULL, FULL)
     total = len(offered(client))
-    assert f"Practice tasks solved 1 / {total}" in text(client.get("/"))
+    assert f"Tasks 1 / {total}" in text(client.get("/learned"))
 
 
 def test_a_school_task_is_marked_with_its_only_language(client, settings, tmp_path):
@@ -166,16 +167,16 @@ def test_a_school_task_is_marked_with_its_only_language(client, settings, tmp_pa
     assert text(client.get("/tasks")).count("From your school, Korean only") == 1
 
 
-def test_the_catalog_shows_history_and_a_drill_until_its_time_runs_out(client, attempt, clock):
-    past, drill = attempt(PRACTICE, HALF), attempt(DRILL, FULL, finish=False)
-    page = client.get("/tasks")
+def test_your_progress_has_the_results_except_during_an_exam(client, attempt, clock):
+    past, exam = attempt(PRACTICE, HALF), attempt(EXAM, FULL, finish=False)
+    assert attempts.results_url(past) not in client.get("/learned").text
+
+    Attempt.objects.filter(pk=exam.pk).update(clock_start=clock.time() - 1800)
+
+    page = client.get("/learned")
     assert attempts.results_url(past) in page.text
-    for words in ("Best: 2 / 4", "Services and networking 50%", "Drill · 30 min left"):
-        assert words in text(page)
-    Attempt.objects.filter(pk=drill.pk).update(clock_start=clock.time() - 1800)
-    page = text(client.get("/tasks"))
-    assert "In progress" not in page
-    assert "Best: 4 / 4" in page
+    assert "Services and networking 75%" in text(page)
+    assert "Best: 4 / 4" in text(client.get("/tasks"))
 
 
 def test_a_stored_attempt_at_an_incident_can_be_resumed_and_has_results(client, attempt):
@@ -199,7 +200,7 @@ def test_a_running_exam_closes_the_catalog_and_all_results(client, attempt):
 
 def test_results_need_a_finished_attempt_of_your_own(client, attempt):
     assert results(Client(), attempt(PRACTICE, FULL)).status_code == 404
-    running = attempt(DRILL, FULL, finish=False)
+    running = attempt(PRACTICE, FULL, finish=False)
     assert results(client, running).url == f"/tasks/attempts/{running.id}"
 
 
@@ -215,10 +216,10 @@ def test_an_exam_is_compared_with_the_pass_mark(client, attempt, rows, words):
 
 
 def test_the_first_missed_task_is_open(client, attempt):
-    page = results(client, attempt(DRILL, FULL, HALF, HALF))
+    page = results(client, attempt(EXAM, FULL, HALF, HALF))
     assert re.findall(r'id="task-(\d+)" open', page.text) == ["2"]
     assert "Practice what you missed" in page.text
-    assert "Practice what you missed" not in results(client, attempt(DRILL, FULL)).text
+    assert "Practice what you missed" not in results(client, attempt(EXAM, FULL)).text
 
 
 def test_tasks_without_a_grade_are_left_out_until_they_have_one(client, attempt):

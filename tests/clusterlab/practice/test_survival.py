@@ -19,34 +19,18 @@ def numbers(names):
 
 
 def test_learners_and_instructors_see_the_challenges_in_order(client):
-    page = client.get("/tasks").text.partition('id="jobs"')[0]
-    listed = re.findall(r'<button name="task" value="([^"]+)"', page)
+    page = client.get("/tasks?topic=survival").text
+    listed = re.findall(r'class="card-link" name="task" value="([^"]+)"', page)
 
     assert numbers(listed) == list(range(1, 9))
-    assert [e.name for e in catalog(EXAM).values() if e.group == "Encores"] == listed
+    assert [e.name for e in catalog(EXAM).values() if e.group == "Survive a failure"] == listed
 
 
-def test_the_path_shows_the_cost_of_a_win_and_leads_to_the_next_level(monkeypatch):
-    monkeypatch.setattr(selection, "pick_exam", lambda person: ["survive-any-node"])
-    learner = Candidate("exam").open()
-    learner.run("kubectl scale deployment pay --replicas=2")
-    learner.run("kubectl scale deployment web --replicas=3")
-    learner.act("submit")
-    run_jobs("tasks")
-
-    page = learner.client.get("/tasks")
-    assert re.search(r"Your best: 1250m</small>\s*<small>Best known: 1000m", page.text)
-    assert [each["number"] for each in page.context["survival"] if each["is_next"]] == [2]
-
-    learner.row.attempt.tasks.update(points=0)
-    assert "Your best" not in learner.client.get("/tasks").text
-
-
-def test_drills_and_the_practice_exam_leave_them_out(settings, monkeypatch):
+def test_the_practice_exam_leaves_them_out(settings, monkeypatch):
     settings.EXAM_TASKS = 100
-    monkeypatch.setattr(limits, "DRILL_TASKS", 100)
+    monkeypatch.setattr(limits, "SHORT_EXAM_TASKS", 100)
 
-    assert set(numbers(selection.pick_exam(None) + selection.pick_drill(None))) == {0}
+    assert set(numbers(selection.pick_exam(None) + selection.pick_short_exam(None))) == {0}
 
 
 def test_an_exam_grades_a_challenge_and_only_then_shows_its_cost(monkeypatch):

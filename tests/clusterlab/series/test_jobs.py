@@ -125,6 +125,6 @@ def test_skipping_jobs_adds_their_solutions_to_the_learners_own_shop():
 
 
 def test_timed_practice_leaves_the_jobs_out():
-    chosen = {*selection.pick_exam(None), *selection.pick_drill(None)}
+    chosen = {*selection.pick_exam(None), *selection.pick_short_exam(None)}
 
     assert not any(all_tasks()[name].job for name in chosen)

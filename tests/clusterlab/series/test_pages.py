@@ -20,7 +20,6 @@ from clusterlab.practice.task_labs import delete_task_labs
 from simulation.lab.genesis import Genesis
 from simulation.scenarios.runner import Snapshot
 from tests.support.server.candidate import Candidate, run_jobs
-from tests.support.server.classroom import an_instructor
 from tests.support.server.on_call import Responder
 from tests.support.server.week import OWN_LINE, win_day
 
@@ -70,15 +69,20 @@ def test_the_next_step_follows_the_week_to_its_end(client):
     assert next_label(client) == "Start Sunday"
 
     url = client.post("/week/start", {"day": "monday", "shop": "known"}).url
+    assert next_label(client) == "Start Sunday"
+
+    typed = [{"at": 60, "line": "kubectl get pods", "file": ""}]
+    AttemptTask.objects.filter(attempt=url.split("/")[3]).update(commands=typed)
     step = client.get("/").context["step"]
     assert step.label == "Continue Monday"
     assert client.get(step.href).url == url
 
+    AttemptTask.objects.update(commands=[])
     win_day(client, "friday")
     assert next_label(client) == "Take the 3 a.m. alert"
 
     finish_week(client)
-    assert next_label(client) == "Start encore 2"
+    assert next_label(client) == "Start lesson 1"
 
 
 def test_a_lesson_from_a_receipt_leads_back_to_the_week_and_then_to_the_course(client):
@@ -105,7 +109,7 @@ def test_the_end_of_the_week_does_not_go_back_to_lesson_1_after_lesson_7(client)
     finish_lesson(client, LESSON, **{"from": "week"})
     finish_week(client)
 
-    assert client.get("/week/shop").context["step"].label == "Start encore 2"
+    assert client.get("/week/shop").context["step"].label == "Start lesson 8"
 
 
 def test_the_week_lists_every_day_and_offers_a_known_good_shop_for_today(client):
@@ -223,21 +227,9 @@ def test_days_stay_out_of_the_lists_and_scores_of_practice(client):
     AttemptTask.objects.update(status=GRADED, points=1)
     client.post("/week/start", {"day": "sunday"})
 
-    context = client.get("/tasks").context
+    page = client.get("/learned")
 
-    assert (context["running"], context["past"], context["topic_scores"]) == ([], [], [])
+    assert client.get("/tasks").context["running"] == []
+    assert (page.context["past"], page.context["topic_scores"]) == ([], [])
     assert history.best_scores(Attempt.objects.first().person) == {}
-    assert "Seven days to Black Friday 1 / 7" in strip_tags(client.get("/").text)
-
-
-def test_an_instructor_can_present_any_day_from_the_teach_page():
-    _, browser = an_instructor("kim")
-    form = browser.get("/teach").text.partition('action="/week/start"')[2].partition("</form>")[0]
-    fields = re.findall(r'name="(shop|present|day)" value="(\w+)"', form)
-
-    response = browser.post("/week/start", dict(fields))
-
-    assert [value for name, value in fields if name == "day"] == [
-        each.name for each in registry.all_days()
-    ]
-    assert response.url.endswith("?present=1")
+    assert "Seven days to Black Friday 1 / 7" in strip_tags(page.text)

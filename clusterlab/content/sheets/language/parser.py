@@ -171,10 +171,10 @@ def _read_headers(draft: Draft, headers: dict[str, tuple[int, str]]) -> None:
 def _read_challenge(sheet: Sheet, number: int, name: str) -> None:
     tasks = survival_tasks()
     if name not in tasks:
-        text = gettext('Unknown encore "{name}".').format(name=name)
+        text = gettext('Unknown survival task "{name}".').format(name=name)
         raise mistake(number, text, suggest(name, list(tasks)))
     if sheet.lesson:
-        raise mistake(number, gettext("Use either a lesson or an encore, not both."))
+        raise mistake(number, gettext("Use either a lesson or a survival task, not both."))
     texts = tasks[name].texts.items()
     sheet.survival = name
     sheet.title = sheet.title or {language: each.title for language, each in texts}

@@ -97,4 +97,10 @@ effect(() => {
   history.replaceState(null, "", location.pathname + location.search);
   untracked(() => session.loop?.offerFor({ about: "outage" })?.onClick());
 });
+// The home page links to the chaos test of a lab for the visitor's own manifests.
+if (location.hash === "#chaos") {
+  history.replaceState(null, "", location.pathname + location.search);
+  session.showOverlay({ name: "chaos" });
+  session.tools.show("editor");
+}
 presentButton?.addEventListener("click", () => setPresenting(true));

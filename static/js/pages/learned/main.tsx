@@ -1,8 +1,7 @@
-// The review page: a card for each lesson, and a search field that filters the cards and the terms.
+// Your progress: a card for each lesson, and a search field that filters the cards and the terms.
 
 import { render, type VNode } from "preact";
 import { pageData } from "../../core/lab.ts";
-import { startTooltips } from "../../ui/tooltip.ts";
 import { t } from "../../words.js";
 import { scoreLine, sections, summary } from "../lesson/recap/recap.tsx";
 import type { Recap } from "../lesson/types.ts";
@@ -51,4 +50,3 @@ render(pageData<Recap[]>("recaps").map(card), document.getElementById("recap-car
 field.addEventListener("input", search);
 // The browser may have restored the query.
 search();
-startTooltips();

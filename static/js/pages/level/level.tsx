@@ -88,7 +88,7 @@ export class Level implements Narrator {
     const decides = this.#show ? this.#show.played.is_zone : piece === "spread";
     const hasSpread = Boolean(this.data.day) && this.data.pieces.some(({ name }) => name === "spread");
     const namesZones = decides || (hasSpread && !phone.matches);
-    return { ...picture, isProjected: options.has("present"), setup: { layers, namesZones } };
+    return { ...picture, setup: { layers, namesZones } };
   }
 
   /** What stands beside the picture, if anything. */
@@ -239,7 +239,7 @@ export class Level implements Narrator {
           };
     if (this.#phase === "morning") return null;
     if (this.#phase === "opening") return { label: t("Here it comes…"), isQuiet: true, isBusy: true };
-    if (this.#win) return stepAfterWin(this.#win.report, this.data);
+    if (this.#win) return stepAfterWin(this.data);
     const isBusy = loop.awaited === "try";
     const ready = this.attempt.unappliedFile === this.task.file ? t("Apply, and break it again") : t("Break it again");
     return {
@@ -365,18 +365,12 @@ export class Level implements Narrator {
   }
 }
 
-function stepAfterWin({ next_step: next }: Report, { day }: LevelData): Step | null {
+function stepAfterWin({ day }: LevelData): Step {
   const open = (url: string) => () => location.assign(url);
-  if (day?.night && !options.has("present")) return { ...day.night, url: day.night.start };
-  if (day?.tomorrow) {
-    const fields = { day: day.tomorrow.name, ...(options.has("present") && { present: "1" }) };
-    return { label: t("On to {title}", day.tomorrow), url: "/week/start", fields };
-  }
-  if (day) return { label: t("See what you built"), onClick: open("/week/shop") };
-  if (!next) return null;
-  return next.start
-    ? { label: next.label, url: next.start, fields: next.fields }
-    : { label: next.label, onClick: open(next.href) };
+  if (!day) return { label: t("All tasks"), onClick: open("/tasks?topic=survival#list") };
+  if (day.night) return { ...day.night, url: day.night.start };
+  if (!day.tomorrow) return { label: t("See what you built"), onClick: open("/week/shop") };
+  return { label: t("On to {title}", day.tomorrow), url: "/week/start", fields: { day: day.tomorrow.name } };
 }
 
 export const hasHints = ({ state }: Attempt, { lab }: LabSession): boolean =>

@@ -1,4 +1,4 @@
-// The page of a day of the week, or of an encore. It has the free lab's stage.
+// The page of a day of the week, or of a survival task. It has the free lab's stage.
 
 import { effect, signal, untracked } from "@preact/signals";
 import type { VNode } from "preact";

@@ -99,7 +99,6 @@ export interface Report extends Partial<RecordedTrial> {
   disaster?: { kind: string; victims: string[] };
   moment?: [number, number];
   cost: number | null;
-  next_step?: NextStep | null;
   /** The requests that no design could have saved, and why. */
   excuse?: string;
   /** The most requests that the untouched shop lost, in a stored receipt. Its lab may since have been replaced. */

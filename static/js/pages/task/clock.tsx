@@ -1,4 +1,4 @@
-// The countdown and the Submit button of a drill or an exam.
+// The countdown and the Submit button of an exam.
 
 import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
@@ -42,7 +42,7 @@ export function Clock({ attempt }: AttemptProps): VNode {
         {state.is_paused ? t("Paused at {time}", { time }) : countdown}
       </b>
       <TaskButton aria-haspopup="dialog" onClick={() => (attempt.confirming = "submit")}>
-        {state.mode === "exam" ? t("Submit exam") : t("Submit drill")}
+        {t("Submit exam")}
       </TaskButton>
     </div>
   );

@@ -37,7 +37,7 @@ export function Confirmation({ attempt }: AttemptProps): VNode | null {
     );
   }
   return (
-    <Dialog {...shared} title={mode === "exam" ? t("Submit the exam?") : t("Submit the drill?")} label={t("Submit")}>
+    <Dialog {...shared} title={t("Submit the exam?")} label={t("Submit")}>
       {t("Each cluster is graded as it is now. You can’t change anything after you submit.")}
       <UnfinishedTasks attempt={attempt} />
     </Dialog>

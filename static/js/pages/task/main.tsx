@@ -1,4 +1,4 @@
-// The page of a task, a drill or an exam. It shows the text right away, and opens the lab when it's ready.
+// The page of a task or an exam. It shows the text right away, and opens the lab when it's ready.
 
 import { computed, effect, untracked } from "@preact/signals";
 import { render } from "preact";

@@ -1,4 +1,4 @@
-// Numbered links to the tasks of a drill or an exam.
+// Numbered links to the tasks of an exam.
 
 import type { VNode } from "preact";
 import { t } from "../../words.js";

@@ -1,4 +1,4 @@
-// The panel beside the lab. Practice has hints and checks, and a drill or an exam has links to its other tasks.
+// The panel beside the lab. Practice has hints and checks, and an exam has links to its other tasks.
 
 import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
@@ -53,8 +53,7 @@ function Statement({ attempt: { state }, task }: Props): VNode {
   const requirements = state.requirements ?? task.requirements;
   const facts = [
     isPractice
-      ? (task.survival && t("Encore {number}", { number: task.survival })) ||
-        (task.job && t("Job {number}", { number: task.job }))
+      ? task.job && t("Job {number}", { number: task.job })
       : t("Task {number} of {count}", { number: state.number, count: state.tasks.length }),
     pointsLabel(state.max_points),
     many("about {n} minute", "about {n} minutes", task.minutes),

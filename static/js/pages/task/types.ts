@@ -9,8 +9,6 @@ export interface Task {
   minutes: number;
   language: string;
   view: string;
-  /** Its number among the survival challenges, or 0. */
-  survival: number;
   job: number;
   /** Where the manifests that a job starts with came from. */
   origin: string;
@@ -48,7 +46,7 @@ export interface Check {
 }
 
 export interface AttemptState {
-  mode: "practice" | "drill" | "exam";
+  mode: "practice" | "exam";
   number: number;
   tasks: TaskStatus[];
   left_s: number | null;

@@ -71,7 +71,7 @@ def test_the_projector_counts_designs_that_survive_within_the_budget():
 @pytest.mark.parametrize(
     ("text", "error"),
     [
-        ("# survival-challenge: fix-a-service", "Unknown encore"),
+        ("# survival-challenge: fix-a-service", "Unknown survival task"),
         (f"{HEADER}# lesson: a-node-dies", "not both"),
     ],
 )

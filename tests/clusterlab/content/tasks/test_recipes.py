@@ -109,9 +109,9 @@ def test_a_stored_attempt_is_regraded_with_the_values_that_its_lab_has() -> None
         assert '["80", "http"]' in task.definition.checks["request"].near["target-port"]
 
 
-def test_practice_gives_everyone_the_same_encore(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_practice_gives_everyone_the_same_survival_task(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(registry, "NEW_SEEDS", NEW_SEEDS)
-    encore, repair = pick_variant("survive-any-node"), pick_variant("fix-a-service")
+    survival, repair = pick_variant("survive-any-node"), pick_variant("fix-a-service")
 
-    assert encore and encore.variables["cause"] == "one-pod"
+    assert survival and survival.variables["cause"] == "one-pod"
     assert repair and repair.seed in NEW_SEEDS

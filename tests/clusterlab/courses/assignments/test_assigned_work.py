@@ -196,14 +196,14 @@ def test_the_instructor_sees_an_outage_during_and_after_an_exam(clock) -> None:
     assert "stopped for about 3 min" in learner.read(f"{learner.url}/results")
 
 
-def test_a_running_drill_is_not_taken_for_the_exam(clock) -> None:
+def test_a_running_practice_exam_is_not_taken_for_the_exam(clock) -> None:
     learner = Learner(kind=EXAM, minutes=30)
-    drill = Candidate("drill", learner.client)
+    own = Candidate("exam", learner.client, short="")
     assert "doesn’t count toward this exam" in learner.read(learner.page)
     assert learner.press_start().status_code == 409
     assert not Submission.objects.exists()
-    drill.act("submit")
-    assert learner.start().id != drill.id
+    own.act("submit")
+    assert learner.start().id != own.id
 
 
 def test_a_task_whose_lab_failed_is_left_out_of_an_exam(clock) -> None:

@@ -35,14 +35,14 @@ def test_students_only_see_their_score_until_the_results_are_released():
         page = learner.read(f"{learner.url}/results")
         assert "0 of 10 points" in page
         assert learner.state()["checks"] == []
-        drill = client.post("/tasks/start", {"mode": "drill", "from": learner.id})
-        learner.student.person.attempts.filter(mode="drill").delete()
+        missed = client.post("/tasks/start", {"mode": "exam", "from": learner.id})
+        learner.student.person.attempts.exclude(pk=learner.id).delete()
         return {
             learner.row.task.texts["en"].title in page,
             "when your instructor releases the results" not in page,
             TASK in learner.read(f"/courses/{course.id}/data"),
             client.post(f"{learner.url}/1/reopen").status_code != 403,
-            drill.status_code != 403,
+            missed.status_code != 403,
         }
 
     assert assistant.post(release).status_code == 403
@@ -90,8 +90,8 @@ def test_an_unlisted_task_only_starts_from_an_assignment(client, settings, tmp_p
     definition = shutil.copytree(TASKS_DIR / TASK, tmp_path / "ours") / "task.yaml"
     definition.write_text(f"listed: false\n{definition.read_text()}")
     settings.LESSONS_DIR = tmp_path
-    monkeypatch.setattr(limits, "DRILL_TASKS", 1000)
-    assert "ours" not in selection.pick_drill(None)
+    monkeypatch.setattr(limits, "SHORT_EXAM_TASKS", 1000)
+    assert "ours" not in selection.pick_short_exam(None)
     assert 'value="ours"' not in client.get("/tasks").text
     assert client.post("/tasks/start", {"mode": "practice", "task": "ours"}).status_code == 404
     learner = Learner(items=("ours",)).start("ours")

@@ -105,7 +105,7 @@ def test_no_route_gives_away_a_protected_task(is_student: bool) -> None:
     for _ in range(3):
         current.act("hint")
     finished = []
-    for mode in ("practice", "drill", "exam"):
+    for mode in ("practice", "exam"):
         attempt = attempts.start_attempt(current.attempt.person, mode, [all_tasks()[TASK]])
         attempts.finish(attempt)
         finished.append(attempt.id)

@@ -13,7 +13,7 @@ from clusterlab.courses import dates
 from clusterlab.courses.grades import scoring
 from clusterlab.courses.models import EXAM, Adjustment, Assignment, Student
 from clusterlab.practice import attempts
-from clusterlab.practice.models import DRILL, Attempt
+from clusterlab.practice.models import Attempt
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.models import Lab, Link
 from tests.support.server.assignments import OTHER, Examinee
@@ -175,7 +175,7 @@ def test_an_exam_whose_time_ran_out_is_reopened_with_five_minutes(clock: FakeClo
     assert exam.state()["left_s"] == 5 * 60
 
 
-@pytest.mark.parametrize("reason", ["Hide results", "another drill", "have expired"])
+@pytest.mark.parametrize("reason", ["Hide results", "another exam", "have expired"])
 def test_an_exam_that_cannot_be_reopened_says_why(reason: str) -> None:
     exam = Examinee().start()
     exam.attempt.tasks.update(lab=Lab.objects.create(seed=1, born_at=0, engine=1, state=1))
@@ -183,8 +183,8 @@ def test_an_exam_that_cannot_be_reopened_says_why(reason: str) -> None:
     exam.act("submit")
     if reason == "Hide results":
         Assignment.objects.update(is_released=True)
-    elif reason == "another drill":
-        attempts.start_attempt(exam.student.person, DRILL, [], 600)
+    elif reason == "another exam":
+        attempts.start_attempt(exam.student.person, "exam", [], 600)
     else:
         Lab.objects.all().delete()
     assert reason in reopen(exam)

@@ -64,17 +64,16 @@ def test_finishing_a_lesson_offers_the_next_one() -> None:
     assert f'action="/lesson/{second.name}/start"' in page
 
 
-@pytest.mark.parametrize(("outcome", "passed"), [("solved", 1), ("solution", 0)])
-def test_your_progress_comes_before_the_account_actions(outcome: str, passed: int) -> None:
+def test_your_progress_has_a_row_for_the_week_each_course_jobs_tasks_and_on_call() -> None:
     learner = Learner(next(iter(all_lessons())))
     learner.begin()
-    Run.objects.update(step="", phase="", done_at=NOW, task_outcomes={"/challenge": [outcome, 0]})
+    Run.objects.update(step="", phase="", done_at=NOW)
 
-    page = strip_tags(learner.client.get("/").content.decode())
+    page = strip_tags(learner.client.get("/learned").content.decode())
 
-    progress = page[page.index("Your progress") : page.index("Continue on another device")]
-    assert re.findall(r"(\d+) / ", progress)[:3] == ["0", "1", "0"]
-    assert f"Lesson challenges passed {passed} / " in progress
+    progress = page[page.index("Seven days") : page.index("Continue on another device")]
+    assert re.findall(r"(\d+) / ", progress) == ["0", "1", "0", "0", "0", "0"]
+    assert "Jobs 0 / 4" in progress
 
 
 def test_after_a_class_the_course_continues_past_its_lesson_and_the_task_can_be_finished() -> None:

@@ -1,16 +1,22 @@
-"""The home page's next step follows a learner through lessons, survival and alerts."""
+"""The home page's next step follows a learner's real work, in lessons, tasks, jobs and alerts."""
 
 import pytest
 from django.test import Client
+from django.utils import timezone
 from django.utils.html import strip_tags
 
+from clusterlab.content.lessons.parts import JOBS
+from clusterlab.lessons.models import Run
 from clusterlab.on_call.models import Investigation
+from clusterlab.practice.models import Attempt
 from clusterlab.runtime.labs.lifecycle import open_lab
 from tests.support.server.candidate import Candidate
 from tests.support.server.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
-FIRST, SECOND = "survive-any-node", "survive-the-lunch-rush"
+SURVIVAL = "survive-any-node"
+EARLIER, LATER = "you-only-say-how-many", "the-way-in-from-outside"
+TYPED = [{"at": 0, "line": "kubectl get pods", "file": ""}]
 WIN = {"points": 1, "checks": {}}
 
 
@@ -26,49 +32,77 @@ def take_alert(client: Client) -> str:
     return str(url)
 
 
-def test_the_next_step_is_what_the_learner_worked_on_last() -> None:
-    learner = Learner()
-    learner.begin()
-    client = learner.client
-    assert next_step(client) == learner.lesson
+def work_on(client: Client, lesson: str, is_done: bool = False) -> None:
+    client.post(f"/lesson/{lesson}/start", {"resume": "1"})
+    run = Run.objects.get(lesson=lesson)
+    run.commands = ["kubectl get pods"]
+    if is_done:
+        run.step, run.done_at = "", timezone.now()
+    run.save()
+
+
+def test_the_next_step_is_what_the_learner_worked_on_last(client: Client) -> None:
+    work_on(client, EARLIER)
+    assert next_step(client) == f"/lesson/{EARLIER}"
     assert 'id="home-cluster"' in client.get("/").text
 
-    level = Candidate(client=client, task=FIRST)
-    Candidate(client=client)
-    assert next_step(client) == level.url
+    task = Candidate(client=client, task=SURVIVAL)
+    task.attempt.tasks.update(commands=TYPED)
+    assert next_step(client) == task.url
 
     alert = take_alert(client)
+    Investigation.objects.update(hints=1)
     assert next_step(client) == alert
     assert f'href="{alert}">Continue: ' in client.get("/on-call").text
 
     exam = Candidate("exam", client)
-    assert next_step(client) == learner.lesson
+    assert next_step(client) == f"/lesson/{EARLIER}"
     assert 'id="home-cluster"' not in client.get("/").text
     exam.act("submit")
 
     Investigation.objects.update(link=None)
-    assert next_step(client) == level.url
+    assert next_step(client) == task.url
 
-    learner.act("hint")
-    assert next_step(client) == learner.lesson
-
-    level.attempt.tasks.update(commands=[{"at": 3_600, "line": "kubectl get pods", "file": ""}])
-    assert next_step(client) == level.url
+    task.attempt.tasks.update(best_win=WIN)
+    assert next_step(client) == f"/lesson/{EARLIER}"
+    assert "Tasks 1 / " in strip_tags(client.get("/learned").text)
 
 
-def test_a_won_level_leads_to_the_next_and_counts_as_survival() -> None:
-    level = Candidate(task=FIRST)
-    level.attempt.tasks.update(best_win=WIN)
+def test_looking_at_something_does_not_replace_an_unfinished_lesson(client: Client) -> None:
+    work_on(client, EARLIER)
 
-    progress = strip_tags(level.client.get("/").text)
+    Candidate(client=client, task=SURVIVAL)
+    Candidate(client=client, task=JOBS[0])
+    Candidate(client=client, day="saturday")
+    take_alert(client)
+    client.post("/lesson/apply-a-manifest/start")
 
-    assert next_step(level.client) == SECOND
-    for row in ("Encores won 1", "On call causes found 0", "Practice tasks solved 0"):
-        assert f"{row} / " in progress
+    assert next_step(client) == f"/lesson/{EARLIER}"
+    assert not client.get("/").context["courses"][0]["is_folded"]
 
 
-def test_the_encores_continue_from_the_last_one_won() -> None:
-    level = Candidate(task=SECOND)
-    level.attempt.tasks.update(best_win=WIN)
+def test_without_any_work_the_next_step_is_what_was_opened_last() -> None:
+    learner = Learner()
+    learner.begin()
 
-    assert level.client.get("/").context["step"].label == "Start encore 3"
+    assert next_step(learner.client) == learner.lesson
+
+
+def test_finishing_an_older_lesson_leads_back_to_the_one_that_it_interrupted(
+    client: Client,
+) -> None:
+    work_on(client, LATER)
+    work_on(client, EARLIER)
+    work_on(client, LATER, is_done=True)
+
+    assert next_step(client) == f"/lesson/{EARLIER}"
+
+
+def test_a_job_leads_to_the_next_one_past_a_lesson_that_was_only_opened(client: Client) -> None:
+    client.post("/lesson/apply-a-manifest/start")
+    Candidate(client=client, task=JOBS[0]).attempt.tasks.update(won_shop="# Mine")
+    Attempt.objects.update(finished_at=timezone.now())
+    client.post("/night", {"after": JOBS[0]})
+    Investigation.objects.update(answer={}, ended_at=timezone.now())
+
+    assert next_step(client) == JOBS[1]

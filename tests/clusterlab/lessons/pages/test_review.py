@@ -27,10 +27,10 @@ def recaps_of(learner: Learner) -> Any:
     return json.loads(script.partition("</script>")[0])
 
 
-def test_a_learner_without_progress_is_sent_to_the_course() -> None:
+def test_a_learner_without_progress_has_nothing_to_search() -> None:
     page = Client(headers={"host": "localhost"}).get("/learned").content.decode()
 
-    assert "Each lesson ends with a rule." in page
+    assert "Kubernetes basics" in page
     assert 'id="look-up"' not in page
 
 

@@ -62,12 +62,12 @@ def serialized(name: str, person: Person | None = None) -> dict[str, Any]:
     return serialize_lesson(registry.all_lessons()[name], "en", run)
 
 
-def test_a_newcomer_sees_both_courses_and_a_link_to_the_second() -> None:
+def test_a_newcomer_sees_both_courses_and_a_link_to_the_first_job() -> None:
     page = Client().get("/").content.decode()
 
     parts = ("Kubernetes basics", "/lesson/project", "Running real applications")
     assert [page.index(each) for each in parts] == sorted(page.index(each) for each in parts)
-    assert f'Already know the basics? <a data-play href="/lesson/{SECOND[0]}">' in page
+    assert page.index(f'href="#{PARTS[0].job}"') < page.index(f'id="{PARTS[0].job}"')
 
 
 def test_the_second_course_follows_the_project(person: Person) -> None:
@@ -254,7 +254,6 @@ def test_a_schools_lesson_keeps_its_name_and_progress(namesake: Path, person: Pe
 
     assert registry.all_lessons()[SECOND[0]].source == SCHOOL
     assert [each["state"] for each in context["school"]] == [home.HERE]
-    assert context["shortcut"]["name"] == SECOND[1]
     (problem,) = registry.school_problems()
     assert "hides built-in lesson" in problem.text
 

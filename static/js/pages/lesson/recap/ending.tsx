@@ -109,7 +109,7 @@ function nextSteps({ lesson: { next, early, is_from_week: isFromWeek }, state: {
     return (
       <>
         <a class="ending-other" href="/learned">
-          {t("What you’ve learned")}
+          {t("Your progress")}
         </a>
         <a class="main" href="/">
           {t("Go to the course")}
