@@ -1,7 +1,7 @@
 """Translation checker and compiler for all user-facing strings.
 
-`python -m tools.words` compiles the catalogs. `--check` fails if a string has no Korean translation, or if a
-translation is unused.
+`python -m tools.words` compiles the catalogs. `--check` fails if a string has no Korean translation, if a
+translation is unused, or if a text uses a name that the glossary has retired.
 """
 
 import re
@@ -16,6 +16,7 @@ from simulation.lab.catalogs import CATALOG, REASONS
 from simulation.why import sentences as why
 from tools import vendor
 from tools.catalogs import LOCALE_DIR, compile_catalogs
+from tools.retired_names import find_retired_names
 from tools.script_strings import unquote
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -83,7 +84,7 @@ def problems() -> list[str]:
 def main() -> int:
     """Write or check."""
     if "--check" in sys.argv:
-        found = problems()
+        found = [*problems(), *find_retired_names(ROOT)]
         print("\n".join(found) or "every word has both languages")
         return 1 if found else 0
     compile_catalogs()

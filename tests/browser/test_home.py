@@ -111,7 +111,7 @@ def test_a_power_button_starts_saturday_and_a_win_puts_the_learners_shop_on_the_
         page.goto(visitor.site.url + path)
         assert visitor.axe_violations() == []
 
-    page.get_by_role("button", name="Open it in a free lab").click()
+    page.get_by_role("button", name="Open it in a lab").click()
     expect(page.locator('[data-node] [data-name~="pod/pay"]')).to_have_count(2)
 
 

@@ -26,7 +26,7 @@ def test_open_screens_switch_to_the_new_links(visit, site):
     press(student, "Join the course")
     console = people.context.new_page()
     console.goto(people.url)
-    follow(console, "Start a live class")
+    follow(console, "Start a class")
     console.locator('[value="demo:default"]').first.click()
     ConsoleLab(console)
     state = json.loads(console.locator("#class").text_content())["state"]

@@ -35,7 +35,7 @@ FIX_PORT = (
 
 def hold_a_class(instructor: Visitor, student: Visitor) -> None:
     page = instructor.page
-    follow(page, "Start a live class")
+    follow(page, "Start a class")
     choose(page, '[data-teach][value="sheet:a-node-dies"]')
     page.wait_for_url("**/console")
     student.page.goto(student.site.url)
