@@ -11,7 +11,7 @@ from django.conf import settings
 from django.utils.translation import gettext
 
 from clusterlab.content.lessons.loader import Lesson
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks.registry import is_listed
 from clusterlab.content.tasks.schema import BUNDLED, Task
@@ -59,7 +59,10 @@ def disclose(
     """Return what a person can't see of some exercises, given as tasks or by name. Pass `lesson` for its challenge."""
     names = [_shared_task(lesson) if lesson else _name(each) for each in exercises]
     # A job's solution is a whole shop, and so is the file that it starts with.
-    earlier = {name: JOBS[: JOBS.index(name)] if name in JOBS else () for name in names}
+    earlier = {
+        name: SHOP_JOB_NAMES[: SHOP_JOB_NAMES.index(name)] if name in SHOP_JOB_NAMES else ()
+        for name in names
+    }
     found = dict.fromkeys((*names, *(e for each in earlier.values() for e in each)), Withheld())
     for each in _RULES:
         for name, withheld in each(

@@ -16,15 +16,15 @@ from clusterlab.content.control_proof import ControlCheck
 from clusterlab.content.files import CAUSE_FILE, TASK_FILE
 from clusterlab.content.lessons import archive, hands_on, lint, proof, registry, visibility
 from clusterlab.content.lessons.loader import COURSE, Lesson
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.proof import prove_task
 from clusterlab.content.tasks.registry import TASKS_DIR, task_folders
-from clusterlab.content.week.job_proof import prove_job
 from clusterlab.content.week.proof import SEEDS as WEEK_SEEDS
 from clusterlab.content.week.proof import prove_week
 from clusterlab.content.week.registry import WEEK_DIR
+from clusterlab.content.week.shop_job_proof import prove_shop_job
 from simulation.lab.lab import Lab
 
 Say = Callable[[str], None]
@@ -129,8 +129,10 @@ def _prove_folder(folder: Path, say: Say, seeds: int) -> list[Problem]:
     if folder == WEEK_DIR:
         return prove_week(say, range(1, seeds + 1) if seeds else WEEK_SEEDS)
     if (folder / TASK_FILE).is_file():
-        is_job = folder.parent == TASKS_DIR and folder.name in JOBS
-        return prove_task(folder, say, seeds) or (prove_job(folder.name, say) if is_job else [])
+        is_job = folder.parent == TASKS_DIR and folder.name in SHOP_JOB_NAMES
+        return prove_task(folder, say, seeds) or (
+            prove_shop_job(folder.name, say) if is_job else []
+        )
     return prove(folder, say)
 
 

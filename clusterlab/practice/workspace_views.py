@@ -42,7 +42,7 @@ def show_task(request: HttpRequest, id: str, number: int) -> HttpResponse:
             "minutes": task.definition.minutes,
             "language": task.only_in or language,
             "view": "nodes" if current.topic == "cluster" else "apps",
-            "job": task.job,
+            "job": task.shop_job,
             "origin": "",
             "file": next(iter(task.definition.files), "") if kind.opens_file else "",
             "has_chaos_test": attempt.mode == PRACTICE and rules_of(task.definition) is not None,

@@ -167,9 +167,9 @@ GOING_S = 60
 TAKE_S = 0.2
 """Time that a host spends taking over labs in one pass. Its current labs have to keep running."""
 
-BACKLOG_JOBS = 8
-"""With this many short jobs suspended, a host takes over only one lab per pass until it catches up. Each
-of those jobs keeps a lab in memory, while a lab that waits for a host costs nothing."""
+BACKLOG_FIBERS = 8
+"""With this many short fibers suspended, a host takes over only one lab per pass until it catches up. Each
+of those fibers keeps a lab in memory, while a lab that waits for a host costs nothing."""
 
 TURN_MS_MAX = 1_000
 """Turn duration at which a host stops accepting new labs. At that point, its labs update only once
@@ -195,17 +195,17 @@ QUERY_MS_PER_TURN = 50
 """Time for one lab's queries in one turn. The remaining queries wait while other labs are
 served."""
 
-JOB_SLICE_S = 0.020
+FIBER_SLICE_S = 0.020
 """How long a lab runs a line, script or replay before the host suspends it and serves the other labs."""
 
-JOB_SLICES_PER_TURN_S = 0.060
-"""Total time for such slices in one turn. After that, new jobs are suspended at their first chance and
-suspended jobs wait for the next turn, so a turn stays short however many labs are busy."""
+FIBER_SLICES_PER_TURN_S = 0.060
+"""Total time for such slices in one turn. After that, new fibers are suspended at their first chance and
+suspended fibers wait for the next turn, so a turn stays short however many labs are busy."""
 
-LONG_JOB_S = 0.25
-LONG_JOBS_MAX = 4
-"""Only this many jobs per host run on past a quarter of a second of CPU, oldest first, because each may
-grow to 100 MB. The others wait. Ordinary lines finish sooner and never wait for a long job."""
+LONG_FIBER_S = 0.25
+LONG_FIBERS_MAX = 4
+"""Only this many fibers per host run on past a quarter of a second of CPU, oldest first, because each may
+grow to 100 MB. The others wait. Ordinary lines finish sooner and never wait for a long fiber."""
 
 MESSAGE_CPU_S = 20.0
 """A query or command that is still running after this much CPU has escaped the work budget, which stops a

@@ -10,4 +10,4 @@ class SeriesConfig(AppConfig):
 
     def ready(self) -> None:
         """Register with the apps that this one builds on."""
-        from clusterlab.series import day_kind, job_kind  # noqa: F401
+        from clusterlab.series import day_kind, shop_job_kind  # noqa: F401

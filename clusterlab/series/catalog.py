@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from django.utils.translation import get_language, gettext
 
-from clusterlab.content.lessons.parts import JOBS
-from clusterlab.content.tasks.registry import find_job
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
+from clusterlab.content.tasks.registry import find_shop_job
 from clusterlab.content.tasks.schema import Task
 from clusterlab.content.tasks.shop_file import CHANGES_FILE, SHOP_FILE, merge_manifests
 from clusterlab.content.week import registry, shops
@@ -99,15 +99,15 @@ class Jobs(Series):
 
     def list_steps(self) -> list[Step]:
         """Return the jobs."""
-        return [Step(self, number, name, name) for number, name in enumerate(JOBS, 1)]
+        return [Step(self, number, name, name) for number, name in enumerate(SHOP_JOB_NAMES, 1)]
 
     def is_offered(self, step: Step) -> bool:
         """A school's own task can take a job's name."""
-        return find_job(step.name) is not None
+        return find_shop_job(step.name) is not None
 
     def task_of(self, step: Step) -> Task:
         """Return a step's content."""
-        task = find_job(step.name)
+        task = find_shop_job(step.name)
         assert task is not None
         return task
 
@@ -140,5 +140,5 @@ WEEK, SHOP_JOBS = Week(), Jobs()
 
 def find_step(name: str) -> Step | None:
     """Return a day or a job by its own name, or by its task's."""
-    series = SHOP_JOBS if find_job(name) else WEEK
+    series = SHOP_JOBS if find_shop_job(name) else WEEK
     return next((each for each in series.list_steps() if name in (each.name, each.task_name)), None)

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from clusterlab.content.week.job_proof import build_other_shop
+from clusterlab.content.week.shop_job_proof import build_other_shop
 from tests.support.browser.visitor import Visit, replace_text
 
 pytestmark = pytest.mark.slow

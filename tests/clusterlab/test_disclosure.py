@@ -104,7 +104,7 @@ def letters(text: str) -> str:
 
 def answer_of(task: Task) -> str:
     """Return something that only appears in an exercise's answer."""
-    if task.job:
+    if task.shop_job:
         return letters(all_tasks()[FIRST_JOB].files["solution.yaml"])
     return letters(max((piece[1] for piece in task.texts["en"].solution.text[0]), key=len))
 

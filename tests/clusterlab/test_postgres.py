@@ -46,7 +46,7 @@ UPGRADE = "runtime/storage/test_release_upgrades.py::test_a_fork_from_before_an_
 COURSES = [
     "courses/assignments/test_assigned_work.py::test_late_work_is_penalized_and_the_best_variant_counts",
     "courses/assignments/test_assigned_work.py::test_an_exam_counts_from_its_start_and_can_be_retaken",
-    "courses/assignments/test_rules.py::test_an_open_exam_withholds_solutions_before_start_without_revealing_its_tasks",
+    "courses/assignments/test_rules.py::test_an_exam_withholds_its_own_solutions_and_all_others_while_it_is_open",
     "courses/views/test_grade_page.py::test_an_override_is_logged_once_and_can_be_removed",
     "courses/grades/test_gradebook.py::test_misconceptions_come_from_predictions_and_checks",
     "courses/test_insights.py::test_a_challenges_first_mistake_outlasts_its_run",
@@ -54,6 +54,9 @@ COURSES = [
     "courses/roster/test_roster_import.py::test_importing_again_updates_students_and_keeps_their_links",
     "courses/roster/test_sign_in.py::test_every_device_is_the_same_person_and_brings_its_progress",
     "courses/roster/test_sign_in.py::test_the_join_form_explains_a_refusal",
+    "courses/assignments/test_protection.py::test_one_students_extension_protects_the_task_from_everyone",
+    "courses/roster/test_stored_links.py",
+    "test_disclosure.py::test_stored_attempts_get_their_kinds",
     "jobs/test_stored_jobs.py",
     "lessons/test_stored_incidents.py",
     "lessons/runs/test_spaced_review.py::test_merging_two_learners_keeps_the_later_answer_to_each_question",

@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from clusterlab.content.week.job_proof import build_other_shop
+from clusterlab.content.week.shop_job_proof import build_other_shop
 from clusterlab.jobs.models import Job
 from clusterlab.practice.models import NOT_GRADED
 from tests.support.server.candidate import Candidate, run_jobs

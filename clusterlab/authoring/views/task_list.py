@@ -74,7 +74,7 @@ def require_lab(request: HttpRequest) -> None:
 
 def _list_copyable() -> dict[str, Task]:
     """Return the public tasks, apart from the jobs, whose files come from each other."""
-    return {name: task for name, task in registry.listed_tasks().items() if not task.job}
+    return {name: task for name, task in registry.listed_tasks().items() if not task.shop_job}
 
 
 @for_author

@@ -11,7 +11,7 @@ class Part(NamedTuple):
     title: str
     lessons: tuple[int, ...]
     """Their numbers, which only identify them."""
-    job: str = ""
+    shop_job: str = ""
     """The name of a task. A part without one is optional."""
 
 
@@ -23,7 +23,7 @@ PARTS = (
     Part(gettext_noop("For operators"), (22, 23, 27, 30)),
 )
 JOBS_TITLE = gettext_noop("Your shop, from an empty file")
-JOBS = tuple(each.job for each in PARTS if each.job)
+SHOP_JOB_NAMES = tuple(each.shop_job for each in PARTS if each.shop_job)
 _ORDER = [number for each in PARTS for number in each.lessons]
 
 

@@ -132,7 +132,7 @@ def withhold_pass(graded: Grade, name: str, failure: CheckResult) -> Grade:
 
 def settle_lab(task: Task, final: Snapshot) -> Runner:
     """Return the copy of a lab that every check starts from."""
-    sandbox = open_sandbox(_deploy_again(task, final) if task.job else final, task.files)
+    sandbox = open_sandbox(_deploy_again(task, final) if task.shop_job else final, task.files)
     if final.genesis.engine < SHUTDOWN_RACE_ENGINE:
         sandbox.lab.world.traffic.state.skips_shutdown_race = True
     sandbox = bring_to_rest(task, sandbox)

@@ -10,7 +10,7 @@ from clusterlab.content.files import TASK_FILE, Folder, find_files, read_files, 
 from clusterlab.content.languages import LANGUAGES, TEXT_FILES, languages_in, read_texts
 from clusterlab.content.lessons import lab_setup
 from clusterlab.content.lessons.loader import parse_folder_name
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks import validation
 from clusterlab.content.tasks.schema import BUNDLED, SCHOOL, Definition, Task, TaskText
@@ -43,7 +43,7 @@ def load_task(
     content = variants.fill_all(msgspec.to_builtins(general), picked)
     definition = msgspec.convert(content | {"cases": [], "choices": {}, "former": {}}, Definition)
     files = variants.fill_all(_read_other_files(folder, reader.problems), picked)
-    job = JOBS.index(name) + 1 if source == BUNDLED and name in JOBS else 0
+    job = SHOP_JOB_NAMES.index(name) + 1 if source == BUNDLED and name in SHOP_JOB_NAMES else 0
     if job and isinstance(folder, Path):
         files |= read_known_shops(folder)
     if not is_tested:
@@ -66,7 +66,7 @@ def load_task(
         source=source,
         only_in=languages[0] if len(languages) < len(LANGUAGES) else "",
         notes_opening=source == BUNDLED,
-        job=job,
+        shop_job=job,
     )
 
 

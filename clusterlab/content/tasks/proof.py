@@ -147,7 +147,7 @@ def _check_best_costs(task: Task, solved: list[Grade]) -> Iterator[tuple[Place, 
 def try_harms(task: Task) -> Iterator[str]:
     """Describe each harmful change that still passes after one of a task's solutions."""
     # Harms change the cluster, which a job's grade ignores.
-    if not task.definition.healthy or task.job:
+    if not task.definition.healthy or task.shop_job:
         return
     start, solved = open_task(task), []
     for lines in (task.definition.solution, *task.definition.also):

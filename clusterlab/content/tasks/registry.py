@@ -16,7 +16,7 @@ from clusterlab.content.files import (
     find_folders,
 )
 from clusterlab.content.lessons.loader import SCHOOL_FOLDER_NAME
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.schema import BUNDLED, SCHOOL, Task
@@ -75,11 +75,11 @@ def _load_samples() -> None:
 
 
 @unlocked
-def find_job(name: str) -> Task | None:
+def find_shop_job(name: str) -> Task | None:
     """Return a job without loading the other tasks, unless a school's task has taken its name."""
-    folder = find_folder(name) if name in JOBS else None
+    folder = find_folder(name) if name in SHOP_JOB_NAMES else None
     sample = _sample(folder) if folder else None
-    return sample if isinstance(sample, Task) and sample.job else None
+    return sample if isinstance(sample, Task) and sample.shop_job else None
 
 
 def is_listed(task: Task) -> bool:
@@ -129,5 +129,7 @@ def _load(folder: Path, seed: int, variables: dict[str, str] | None = None) -> T
 def _sample(folder: Path) -> Task:
     if source_of(folder) == SCHOOL:
         return _load(folder, 1)
-    folders = [TASKS_DIR / each for each in JOBS] if folder.name in JOBS else [folder]
+    folders = (
+        [TASKS_DIR / each for each in SHOP_JOB_NAMES] if folder.name in SHOP_JOB_NAMES else [folder]
+    )
     return build_cache.load_or_build(f"task-{folder.name}", lambda: _load(folder, 1), *folders)

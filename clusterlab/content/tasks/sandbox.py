@@ -31,7 +31,7 @@ def prepare_lab(task: Task, base: Snapshot) -> Lab:
     sandbox = open_sandbox(base, task.files)
     world = sandbox.lab.world
     world.records_commands = False
-    if task.job:
+    if task.shop_job:
         _deploy_shop(sandbox, definition.setup)
     else:
         _run_setup(sandbox, definition.setup)

@@ -1,5 +1,6 @@
 """Schema of task.yaml, and the complete variant of a task that is stored with each attempt."""
 
+import msgspec
 from django.utils.translation import gettext_noop
 
 from clusterlab.content.lessons.schema import Condition, LabSetup, Span
@@ -240,7 +241,7 @@ class Task(Record):
     """The cause of an assigned alert."""
     case: Json = {}
     """Its whole Case, by which it's opened and graded."""
-    job: int = 0
+    shop_job: int = msgspec.field(default=0, name="job")
     """Its place among the second course's jobs, which are graded on shop.yaml alone."""
     origin: str = ""
     """Where the shop.yaml of a day or a job came from. See series/progress.py."""

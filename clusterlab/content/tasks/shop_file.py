@@ -5,7 +5,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.tasks.schema import Task
 from simulation.formats.yaml_editor import edit_documents, read_documents
 from simulation.lab.pieces.manifests import Manifests, identify, value_at
@@ -41,7 +41,7 @@ def _merge(target: Any, change: Any) -> None:
 def read_known_shops(folder: Path) -> dict[str, str]:
     """Return the known good manifests before and after a job. Each job's folder only has what it changes."""
     before = after = ""
-    for name in JOBS[: JOBS.index(folder.name) + 1]:
+    for name in SHOP_JOB_NAMES[: SHOP_JOB_NAMES.index(folder.name) + 1]:
         changes = (folder.parent / name / CHANGES_FILE).read_text(encoding="utf-8")
         before, after = after, merge_manifests(after, changes) if after else changes
     return {SHOP_FILE: before, SOLUTION_FILE: after}

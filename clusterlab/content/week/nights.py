@@ -46,7 +46,7 @@ def find_setting(name: str) -> Setting | None:
     if (day := registry.find_day(name)) and day.night:
         goals = {language: text.night for language, text in day.texts.items()}
         return _set_in_week(day, day.night, goals)
-    if (task := all_tasks().get(name)) and task.job:
+    if (task := all_tasks().get(name)) and task.shop_job:
         night = msgspec.yaml.decode(task.files[NIGHT_FILE], type=Night)
         goals = {language: text.night for language, text in task.texts.items()}
         shop, overlay = task.files[SOLUTION_FILE], {"dns": night.dns}

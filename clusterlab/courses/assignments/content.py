@@ -115,7 +115,7 @@ def _lesson_item(lesson: Lesson) -> Item:
 def _task_item(task: Task) -> Item:
     text, definition = task.texts[translation.get_language()], task.definition
     section = SURVIVAL_TITLE if definition.survival else TOPICS[definition.topic]
-    section = JOBS_TITLE if task.job else section
+    section = JOBS_TITLE if task.shop_job else section
     group = gettext(GROUPS.get(task.source, section))
     level = gettext(LEVELS[definition.level])
     return Item(
@@ -127,7 +127,7 @@ def _task_order(task: Task) -> tuple[bool, int, int, int, int]:
     topic, level = task.definition.topic, task.definition.level
     return (
         task.source == SCHOOL,
-        task.job,
+        task.shop_job,
         task.definition.survival,
         list(TOPICS).index(topic),
         list(LEVELS).index(level),

@@ -8,7 +8,7 @@ from django.conf import settings
 from django.utils.translation import gettext
 
 from clusterlab.authoring.registry import unchanged_copies
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.courses import limits
 from clusterlab.courses.assignments import content, reuse, rules
@@ -272,7 +272,7 @@ class AssignmentForm(forms.Form):
             message = gettext(
                 "“%(title)s” starts from an earlier job’s solution, so it can’t be on an exam. Assign it as homework."
             )
-            for later in (each for each in items if each.name in JOBS[1:]):
+            for later in (each for each in items if each.name in SHOP_JOB_NAMES[1:]):
                 self.add_error(picker, message % {"title": later.title})
 
     def _clean_moment(self, name: str, current: datetime | None) -> datetime | None:

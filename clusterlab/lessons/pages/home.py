@@ -11,7 +11,7 @@ from django.utils.translation import gettext
 from clusterlab.accounts.models import OwnedLab, Person
 from clusterlab.content.lessons import courses, registry
 from clusterlab.content.lessons.loader import BASICS, PROJECT, Lesson
-from clusterlab.content.lessons.parts import JOBS, PARTS
+from clusterlab.content.lessons.parts import PARTS, SHOP_JOB_NAMES
 from clusterlab.content.texts import to_plain_text
 from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.lessons import limits
@@ -60,7 +60,7 @@ def build_context(
         "has_lessons": any(each["state"] != NEW for each in shown),
         "of_class": of_class if of_class and not (step and step.href == of_class["url"]) else None,
         "review": sum(not each.choice for each in spaced_review.todays_review(person)),
-        "first_job": JOBS[0],
+        "first_job": SHOP_JOB_NAMES[0],
         "labs": _labs(person) if person else [],
         "is_known": person is not None,
     }
@@ -89,7 +89,7 @@ def _course_section(course: int, cards: list[dict[str, Any]], is_folded: bool) -
         "lessons": lessons,
         "project": next((each for each in cards if each["name"] == PROJECT), None),
         "parts": [
-            {"title": title, "job": part.job, "lessons": within}
+            {"title": title, "shop_job": part.shop_job, "lessons": within}
             for part in PARTS
             for title in [gettext(part.title)]
             if (within := [each for each in lessons if each["part"] == title])

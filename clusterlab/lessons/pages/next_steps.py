@@ -92,8 +92,8 @@ class _Lessons:
         following, part = self._following(lesson), lesson.part
         ends_part = not (self.is_in_first_course or (following and following.part == part))
         # A learner who has gone on to another lesson has chosen to skip the job.
-        if part and part.job and ends_part and lesson is self.latest and not is_detour:
-            yield Activity(JOB, at, partial(self._describe_job, part.job))
+        if part and part.shop_job and ends_part and lesson is self.latest and not is_detour:
+            yield Activity(JOB, at, partial(self._describe_job, part.shop_job))
         if following:
             yield Activity(LESSON, None if is_detour else at, partial(self._describe, following))
 

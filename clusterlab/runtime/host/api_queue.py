@@ -18,7 +18,7 @@ import msgspec
 from msgspec.structs import replace
 
 from clusterlab import clock
-from clusterlab.runtime import jobs, limits, pacer
+from clusterlab.runtime import fibers, limits, pacer
 from clusterlab.runtime.failover import crashes
 from clusterlab.runtime.host.playback import Playback
 from clusterlab.runtime.masking.lab_secrets import LabSecrets
@@ -148,13 +148,13 @@ class ApiQueue:
         """Do one turn's work, and return the commands to journal in the next turn."""
         if not (self._new or self._streams or self._writes):
             return []
-        started = jobs.cpu_time()
+        started = fibers.cpu_time()
         self._finish_writes()
         deadline = clock.monotonic() + limits.QUERY_MS_PER_TURN / 1000
         # Streams go first, or a busy client could keep every watch from getting its events.
         self._check_streams(deadline)
         messages = self._start_requests(deadline)
-        self._cpu.tokens -= jobs.cpu_time() - started
+        self._cpu.tokens -= fibers.cpu_time() - started
         return messages
 
     def take_replies(self) -> list[EncodedMessage]:
@@ -244,9 +244,9 @@ class ApiQueue:
         content = commands.to_json(ApiCall(request))
         if self._bans.cover(call.id, content):
             return error_response(TOO_COSTLY)
-        jobs.work_on(crashes.Suspect(crashes.QUERY, call.id, crashes.digest(content)))
+        fibers.work_on(crashes.Suspect(crashes.QUERY, call.id, crashes.digest(content)))
         outcome = self._guard(serve)
-        jobs.work_on(None)
+        fibers.work_on(None)
         return outcome
 
     @staticmethod

@@ -10,7 +10,7 @@ from kombu.exceptions import OperationalError
 from msgspec.structs import replace
 
 from clusterlab import clock
-from clusterlab.runtime import actors, jobs, limits, pacer
+from clusterlab.runtime import actors, fibers, limits, pacer
 from clusterlab.runtime.failover import crashes
 from clusterlab.runtime.host.api_queue import ApiQueue
 from clusterlab.runtime.host.frames import FrameStream
@@ -189,14 +189,14 @@ class HostedLab(Playback):
 
     def apply(self, row: PendingEntry) -> dict[str, Any]:
         """Apply a journaled command, and return the reply for its sender."""
-        started = jobs.cpu_time()
-        # Parsing needs the lab's custom kinds, which each job has to load into its own context.
+        started = fibers.cpu_time()
+        # Parsing needs the lab's custom kinds, which each fiber has to load into its own context.
         KINDS.use_custom_kinds(self.universe.world.kinds)
-        jobs.work_on(crashes.Suspect(crashes.COMMAND, row.id))
+        fibers.work_on(crashes.Suspect(crashes.COMMAND, row.id))
         command = commands.parse(row.command)
         outcome = self.universe.submit(command, row.id, row.actor)
-        jobs.work_on(None)
-        cpu_s = jobs.cpu_time() - started
+        fibers.work_on(None)
+        cpu_s = fibers.cpu_time() - started
         self.replay_s += cpu_s
         if isinstance(command, ApiCall):
             self.api.on_applied(row.id, cpu_s)
@@ -217,7 +217,7 @@ class HostedLab(Playback):
         """Answer a query. Queries are read-only, so they aren't journaled."""
         try:
             self._check_bans(message.id, message.body)
-            jobs.work_on(crashes.Suspect(crashes.QUERY, message.id, crashes.digest(message.body)))
+            fibers.work_on(crashes.Suspect(crashes.QUERY, message.id, crashes.digest(message.body)))
             if message.body.get("ask") == "moment":
                 return self._look_back(message)
             if message.body.get("ask") == "history":
@@ -236,7 +236,7 @@ class HostedLab(Playback):
             log.exception("Lab %s failed to answer a query", self.id)
             return refuse_message(message, Reason("message-malformed"))
         finally:
-            jobs.work_on(None)
+            fibers.work_on(None)
         return {"t": "answer", "id": message.id, "body": body}
 
     def _ask_engine(self, message: Message) -> Any:

@@ -16,11 +16,11 @@ from clusterlab import clock
 from clusterlab.runtime import keys, limits, pacer
 from clusterlab.runtime.failover import availability, crashes, ownership
 from clusterlab.runtime.failover.watchdog import Watchdog
+from clusterlab.runtime.fibers import Fiber
 from clusterlab.runtime.host import persistence, recycler
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.memory_gate import MemoryGate, load_demand
 from clusterlab.runtime.host.pulse import Pulse
-from clusterlab.runtime.jobs import Job
 from clusterlab.runtime.messaging import mailbox, publisher
 from clusterlab.runtime.models import Lab as LabRow
 from clusterlab.runtime.models import Link
@@ -37,8 +37,8 @@ OUTAGE_ERRORS = (redis.RedisError, DatabaseError, OSError)
 """Infrastructure errors, which never stop a lab."""
 
 
-class LabJob(Job):
-    """A job on one lab. While it's suspended, the lab is here instead of in `LabManager.labs`."""
+class LabFiber(Fiber):
+    """A fiber on one lab. While it's suspended, the lab is here instead of in `LabManager.labs`."""
 
     def __init__(
         self,
@@ -80,9 +80,9 @@ class LabManager:
     def __init__(self, name: str) -> None:
         self.name = name
         self.labs: dict[str, HostedLab] = {}
-        self.suspended: dict[str, LabJob] = {}
-        """Jobs in the order in which they resume. Their labs keep their leases and are otherwise left alone."""
-        self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
+        self.suspended: dict[str, LabFiber] = {}
+        """Fibers in the order in which they resume. Their labs keep their leases and are otherwise left alone."""
+        self.slices_left_s = limits.FIBER_SLICES_PER_TURN_S
         self.stopping = False
         self.announcer = ownership.Announcer(name)
         self.renewed_at = clock.monotonic()
@@ -155,13 +155,13 @@ class LabManager:
     def _has_backlog(self) -> bool:
         """Return whether so much ordinary work is waiting that more labs would only pile up in memory.
 
-        Long jobs don't count, or a few costly lines would keep everyone else's labs from opening.
+        Long fibers don't count, or a few costly lines would keep everyone else's labs from opening.
         """
-        short = sum(job.cpu_s < limits.LONG_JOB_S for job in self.suspended.values())
-        return short >= limits.BACKLOG_JOBS
+        short = sum(fiber.cpu_s < limits.LONG_FIBER_S for fiber in self.suspended.values())
+        return short >= limits.BACKLOG_FIBERS
 
     def _update_watchdog(self) -> None:
-        labs = [*self.labs.values(), *(job.hosted for job in self.suspended.values())]
+        labs = [*self.labs.values(), *(fiber.hosted for fiber in self.suspended.values())]
         for_labs = sum(each.machines for each in labs if each) * limits.HOST_EXIT_BYTES_PER_MACHINE
         # Python rarely returns memory to the system, so the limit doesn't drop when labs leave.
         allowed = max(self.watchdog.memory_bytes, limits.HOST_EXIT_BYTES + for_labs)
@@ -199,11 +199,11 @@ class LabManager:
     def _leased(self) -> tuple[list[str], list[str]]:
         """Return this host's labs in two lists: those with the normal lease, and those with the long one."""
         slow = {name for name, hosted in list(self.labs.items()) if hosted.is_slow()}
-        jobs = list(self.suspended.values())
-        slow |= {job.lab for job in jobs if job.is_slow()}
+        fibers = list(self.suspended.values())
+        slow |= {fiber.lab for fiber in fibers if fiber.is_slow()}
         if self.is_restoring:
             slow.add(self.working_on)
-        normal = {*list(self.labs), *(job.lab for job in jobs), self.working_on} - slow - {""}
+        normal = {*list(self.labs), *(fiber.lab for fiber in fibers), self.working_on} - slow - {""}
         return sorted(normal), sorted(slow - {""})
 
     def _end_work(self) -> None:
@@ -225,30 +225,30 @@ class LabManager:
         takes_long = is_replaying or (lab in self.labs and self.labs[lab].is_slow())
         self.watchdog.allow(limits.LONG_TURN_CPU_S if takes_long else limits.TURN_CPU_S)
 
-    def _run(self, job: LabJob) -> None:
-        """Give a job one slice. If it doesn't finish, put its lab out of reach until the next one."""
-        self.suspended.pop(job.lab, None)
-        if job.hosted is not None:
-            self.labs[job.lab], job.hosted = job.hosted, None
-        self._begin_work(job.lab, job.is_restore, job.suspect)
+    def _run(self, fiber: LabFiber) -> None:
+        """Give a fiber one slice. If it doesn't finish, put its lab out of reach until the next one."""
+        self.suspended.pop(fiber.lab, None)
+        if fiber.hosted is not None:
+            self.labs[fiber.lab], fiber.hosted = fiber.hosted, None
+        self._begin_work(fiber.lab, fiber.is_restore, fiber.suspect)
         started = clock.monotonic()
-        if not job.resume(started + min(limits.JOB_SLICE_S, self.slices_left_s)):
-            self.suspended[job.lab] = job
-            job.hosted = self.labs.pop(job.lab, None)
+        if not fiber.resume(started + min(limits.FIBER_SLICE_S, self.slices_left_s)):
+            self.suspended[fiber.lab] = fiber
+            fiber.hosted = self.labs.pop(fiber.lab, None)
             self.slices_left_s -= clock.monotonic() - started
-            if job.is_endless():
-                self._give_up(job)
+            if fiber.is_endless():
+                self._give_up(fiber)
 
-    def _give_up(self, job: LabJob) -> None:
-        """Cancel a job that keeps pausing but never ends. The host itself is fine."""
-        lab, suspect = job.lab, job.suspect
-        log.error("Canceling work on lab %s after %.0f s of CPU", lab, job.cpu_s)
+    def _give_up(self, fiber: LabFiber) -> None:
+        """Cancel a fiber that keeps pausing but never ends. The host itself is fine."""
+        lab, suspect = fiber.lab, fiber.suspect
+        log.error("Canceling work on lab %s after %.0f s of CPU", lab, fiber.cpu_s)
         self._drop(lab)
         if suspect is None:
-            self._stop(lab, job.epoch, "Advancing the lab's time took too long")
+            self._stop(lab, fiber.epoch, "Advancing the lab's time took too long")
             return
         try:
-            self.storage.do(partial(ownership.give_up, lab, self.name, job.epoch, suspect))
+            self.storage.do(partial(ownership.give_up, lab, self.name, fiber.epoch, suspect))
         except OUTAGE_ERRORS as problem:
             _log_outage(lab, problem)
 
@@ -296,7 +296,7 @@ class LabManager:
             self.gate.forget(lab)
             return
         self._drop(lab)
-        self._run(LabJob(self, lab, row.epoch, partial(self._restore, row), is_restore=True))
+        self._run(LabFiber(self, lab, row.epoch, partial(self._restore, row), is_restore=True))
 
     def _abandon(self, lab: str) -> None:
         """Free a lab that the database was too slow for. A late claim would keep its lease with nobody running it."""
@@ -390,7 +390,7 @@ class LabManager:
             archive.Handoff(lab.id, lab.epoch, lab.universe.now, pacer.dump_pace(lab.pace))
             for lab in self.labs.values()
         ]
-        suspended = {lab: job.epoch for lab, job in self.suspended.items()}
+        suspended = {lab: fiber.epoch for lab, fiber in self.suspended.items()}
         for lab in suspended:
             self._drop(lab)
         try:

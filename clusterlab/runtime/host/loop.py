@@ -8,7 +8,7 @@ Redis and the database may become unavailable at any time. Labs keep running wit
 commands wait and the senders are notified (storage/database.py). No failure in one lab keeps another from being
 served.
 
-Each lab's share of a turn runs as a job (jobs.py). A job that takes too long is suspended and resumed
+Each lab's share of a turn runs as a fiber (fibers.py). A fiber that takes too long is suspended and resumed
 in later turns.
 """
 
@@ -26,13 +26,13 @@ import redis
 from django.db import DatabaseError
 
 from clusterlab import clock
-from clusterlab.runtime import jobs, keys, limits
+from clusterlab.runtime import fibers, keys, limits
 from clusterlab.runtime.host import persistence
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.lab_manager import (
     OUTAGE_ERRORS,
     STORE_RETRY_S,
-    LabJob,
+    LabFiber,
     LabManager,
     log_lab_error,
 )
@@ -70,7 +70,7 @@ class Host(LabManager):
         self.out: list[publisher.EncodedMessage] = []
         self.reached: dict[str, int] = {}
         self.troubles: list[tuple[str, int, str]] = []
-        """What finished jobs left for `_finish`: messages, the time that they show, and labs to stop."""
+        """What finished fibers left for `_finish`: messages, the time that they show, and labs to stop."""
 
     def run(self) -> None:
         """Serve labs until `stopping` is set, and keep retrying through Redis and database outages."""
@@ -99,7 +99,7 @@ class Host(LabManager):
     def _turn(self) -> None:
         started = clock.monotonic()
         self.watchdog.allow(limits.LONG_TURN_CPU_S)
-        self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
+        self.slices_left_s = limits.FIBER_SLICES_PER_TURN_S
         if started >= self.next_scan:
             # Schedule the next scan first, so that labs are still served if this one fails.
             self.next_scan = started + SCAN_PERIOD_S
@@ -164,7 +164,7 @@ class Host(LabManager):
         for hosted in due:
             if hosted.is_stale:
                 replay = partial(self._replay, hosted)
-                self._run(LabJob(self, hosted.id, hosted.epoch, replay, is_restore=True))
+                self._run(LabFiber(self, hosted.id, hosted.epoch, replay, is_restore=True))
         due = [hosted for hosted in due if hosted.id in self.labs and not hosted.is_stale]
         self._end_work()
         self._collect(due)
@@ -172,19 +172,19 @@ class Host(LabManager):
         numbers = self._journal(rows) if rows else {}
         for hosted in due:
             play = partial(self._play, hosted, rows, numbers)
-            self._run(LabJob(self, hosted.id, hosted.epoch, play, is_restore=False))
+            self._run(LabFiber(self, hosted.id, hosted.epoch, play, is_restore=False))
         self._finish([hosted.id for hosted in due])
 
     def _resume(self) -> None:
-        """Resume suspended jobs round-robin while the turn has time left, and always at least one."""
-        waiting = jobs.deferred_jobs(self.suspended.values())
+        """Resume suspended fibers round-robin while the turn has time left, and always at least one."""
+        waiting = fibers.deferred_fibers(self.suspended.values())
         resumed, deadline = [], clock.monotonic() + self.slices_left_s
-        for job in [job for job in self.suspended.values() if job not in waiting]:
-            resumed.append(job.lab)
+        for fiber in [fiber for fiber in self.suspended.values() if fiber not in waiting]:
+            resumed.append(fiber.lab)
             try:
-                self._run(job)
+                self._run(fiber)
             except OUTAGE_ERRORS as problem:
-                log.warning("Could not take over lab %s: %s", job.lab, problem)
+                log.warning("Could not take over lab %s: %s", fiber.lab, problem)
             if clock.monotonic() >= deadline:
                 break
         now_s = clock.monotonic()
@@ -210,7 +210,7 @@ class Host(LabManager):
             self.troubles.append((hosted.id, hosted.epoch, log_lab_error(hosted.id, problem)))
 
     def _finish(self, labs: list[str]) -> None:
-        """Publish what jobs produced, then report on and store the labs that aren't suspended."""
+        """Publish what fibers produced, then report on and store the labs that aren't suspended."""
         self._end_work()
         out, reached, troubles = self.out, self.reached, self.troubles
         self.out, self.reached, self.troubles = [], {}, []

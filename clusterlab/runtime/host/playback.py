@@ -5,7 +5,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from clusterlab import clock
-from clusterlab.runtime import jobs, limits, pacer
+from clusterlab.runtime import fibers, limits, pacer
 from clusterlab.runtime.failover import crashes
 from clusterlab.runtime.host.watches import WatchTracker
 from clusterlab.runtime.messaging.mailbox import Message, refuse_message
@@ -84,11 +84,11 @@ class Playback:
         The budget limits both events and real time, and the clock is checked every few events. Slicing never
         changes what happens in a lab.
         """
-        deadline, started = clock.monotonic() + limits.SLICE_MS / 1000, jobs.cpu_time()
+        deadline, started = clock.monotonic() + limits.SLICE_MS / 1000, fibers.cpu_time()
         events, notable = 0, False
         while True:
             step = min(limits.SLICE_STEP_EVENTS, limits.SLICE_EVENTS_MAX - events)
-            jobs.work_on(crashes.running_session(self.universe))
+            fibers.work_on(crashes.running_session(self.universe))
             progress = self.universe.advance(until, step, stop_at, self.watching.observer)
             events += progress.events
             should_pause = self.watching.should_pause(progress.triggered_stops)
@@ -97,8 +97,8 @@ class Playback:
             notable = notable or should_pause or bool(progress.notable)
             is_over_budget = events >= limits.SLICE_EVENTS_MAX or clock.monotonic() >= deadline
             if progress.done or should_pause or is_over_budget or (stop_at and notable):
-                jobs.work_on(None)
-                self.replay_s += jobs.cpu_time() - started
+                fibers.work_on(None)
+                self.replay_s += fibers.cpu_time() - started
                 return Progress(progress.done, notable)
 
     def _step(self) -> None:

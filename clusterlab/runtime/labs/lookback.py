@@ -27,7 +27,7 @@ from django.db.models import Q
 
 from clusterlab import clock
 from clusterlab.runtime import keys, limits, models
-from clusterlab.runtime.jobs import Job
+from clusterlab.runtime.fibers import Fiber
 from clusterlab.runtime.labs import history
 from clusterlab.runtime.labs.forks import find_ancestor_at
 from clusterlab.runtime.masking.lab_mask import LabMask
@@ -197,12 +197,12 @@ class _Replay(NamedTuple):
 
     at: Instant
     navigation: Navigation | None
-    job: Job
+    fiber: Fiber
     result: list[dict[str, Any] | None]
 
 
 class _Suspended(local):
-    """Replays by lab, with when they last ran. A job can only resume in the thread that started it."""
+    """Replays by lab, with when they last ran. A fiber can only resume in the thread that started it."""
 
     def __init__(self) -> None:
         self.replays: dict[str, tuple[float, _Replay]] = {}
@@ -218,18 +218,18 @@ def _frame_at_in_slices(
     replays, result = _suspended.replays, list[dict[str, Any] | None]()
     for other, (ran_at, _) in list(replays.items()):
         if clock.monotonic() - ran_at > limits.LOOK_FORGOTTEN_S:
-            replays.pop(other)[1].job.cancel()
+            replays.pop(other)[1].fiber.cancel()
     if lab in replays:
         _, replay = replays.pop(lab)
     else:
         replay = _Replay(
             at,
             navigation,
-            Job(lambda: result.append(frame_at(lab, at, deadline, navigation))),
+            Fiber(lambda: result.append(frame_at(lab, at, deadline, navigation))),
             result,
         )
     has_room = len(replays) < limits.LOOKS_SUSPENDED_MAX
-    if not replay.job.resume(deadline + limits.LOOK_OVERTIME_S if has_room else inf):
+    if not replay.fiber.resume(deadline + limits.LOOK_OVERTIME_S if has_room else inf):
         replays[lab] = clock.monotonic(), replay
         return None
     return replay.result[0] if (replay.at, replay.navigation) == (at, navigation) else None

@@ -17,7 +17,7 @@ from django.db import DataError, IntegrityError, transaction
 from django.db.models import F, QuerySet
 
 from clusterlab import clock
-from clusterlab.runtime import jobs, keys, limits, models
+from clusterlab.runtime import fibers, keys, limits, models
 from clusterlab.runtime.failover import crashes
 from clusterlab.runtime.storage import checkpoint_retention
 from clusterlab.runtime.storage.lab_cache import new_lab
@@ -267,16 +267,16 @@ def restore(lab: models.Lab, reached: int = 0, stored: RestoreSource | None = No
     checkpoint, rows = stored or load_restore_source(lab)
     if checkpoint is None:
         universe, has_copy = new_lab(genesis)
-        started = jobs.cpu_time() if has_copy else -math.inf
+        started = fibers.cpu_time() if has_copy else -math.inf
     else:
         universe = thaw(genesis, checkpoint)
-        started = jobs.cpu_time()
+        started = fibers.cpu_time()
     until = max(reached, lab.reached, int(seen_time or 0), rows[-1].at if rows else 0)
     if universe.update_engine(until if checkpoint else 0):
         started = -math.inf
     _submit(universe, rows)
     _advance(universe, until)
-    return RestoredLab(universe, jobs.cpu_time() - started)
+    return RestoredLab(universe, fibers.cpu_time() - started)
 
 
 def replay(universe: Lab, lab: str, after: int) -> int:
@@ -287,7 +287,7 @@ def replay(universe: Lab, lab: str, after: int) -> int:
 def _submit(universe: Lab, rows: list[models.JournalEntry]) -> int:
     for row in rows:
         _advance(universe, row.at)
-        jobs.work_on(crashes.Suspect(crashes.COMMAND, row.command_id))
+        fibers.work_on(crashes.Suspect(crashes.COMMAND, row.command_id))
         resubmit(universe, row)
     return len(rows)
 
@@ -296,10 +296,10 @@ def _advance(universe: Lab, until: int) -> None:
     until = max(universe.now, until)
     while suspect := crashes.running_session(universe):
         # Advance in steps, so that a command is only a suspect while it runs.
-        jobs.work_on(suspect)
+        fibers.work_on(suspect)
         if universe.advance(until, limits.SLICE_STEP_EVENTS).done:
             break
-    jobs.work_on(None)
+    fibers.work_on(None)
     universe.advance(until)
 
 

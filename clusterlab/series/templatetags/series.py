@@ -7,7 +7,7 @@ from django.http import HttpRequest
 from django.utils.translation import get_language
 
 from clusterlab.accounts import visitors
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.tasks import registry
 from clusterlab.labs.first_frame import load_frame
 from clusterlab.series import next_steps, progress
@@ -25,18 +25,18 @@ def list_passed_jobs(request: HttpRequest) -> set[str]:
 @register.simple_tag
 def count_jobs(request: HttpRequest) -> dict[str, int]:
     """Return the `count` of jobs that the visitor has passed, and the `total`."""
-    return {"count": len(list_passed_jobs(request)), "total": len(JOBS)}
+    return {"count": len(list_passed_jobs(request)), "total": len(SHOP_JOB_NAMES)}
 
 
 @register.inclusion_tag("practice/job_card.html")
 def job_card(name: str, passed: set[str]) -> dict[str, Any]:
     """Return the context for the card that ends a part of the second course."""
-    task = registry.find_job(name)
+    task = registry.find_shop_job(name)
     return {
         "task": task,
         "text": task and task.texts[get_language()],
         "is_solved": name in passed,
-        "has_own_shop": not passed.isdisjoint(JOBS[: JOBS.index(name)]),
+        "has_own_shop": not passed.isdisjoint(SHOP_JOB_NAMES[: SHOP_JOB_NAMES.index(name)]),
     }
 
 

@@ -32,7 +32,7 @@ def test_it_teaches_every_required_lesson_in_order_in_weeks_of_similar_length(
     agenda: Agenda,
 ) -> None:
     weeks = [lessons for index in agenda.indexes if (lessons := agenda.lessons(index))]
-    required = [each for each in course_lessons().values() if not each.part or each.part.job]
+    required = [each for each in course_lessons().values() if not each.part or each.part.shop_job]
     minutes = [sum(map(class_minutes, lessons)) for lessons in weeks]
 
     assert [each for lessons in weeks for each in lessons] == required
@@ -41,8 +41,10 @@ def test_it_teaches_every_required_lesson_in_order_in_weeks_of_similar_length(
 
 def test_exams_and_homework_only_test_what_has_been_taught(agenda: Agenda) -> None:
     needs = {name: {task.definition.lesson} for name, task in all_tasks().items()}
-    for part in filter(lambda each: each.job, PARTS):
-        needs[part.job] = {each.name for each in course_lessons().values() if each.part == part}
+    for part in filter(lambda each: each.shop_job, PARTS):
+        needs[part.shop_job] = {
+            each.name for each in course_lessons().values() if each.part == part
+        }
     taught, assigned = set(), set()
     for index in agenda.indexes:
         # An exam opens as its week's class begins.
@@ -54,6 +56,6 @@ def test_exams_and_homework_only_test_what_has_been_taught(agenda: Agenda) -> No
             elif work.kind != LESSONS:
                 assert all(needs[name] <= taught for name in {*work.items} - {*work.alerts}), work
 
-    assert assigned >= {each.job for each in PARTS if each.job}
+    assert assigned >= {each.shop_job for each in PARTS if each.shop_job}
     named = (f"{each.lessons} {each.tasks} {each.exam}" for each in sample.WEEKS)
     assert assigned == set(" ".join(named).split())

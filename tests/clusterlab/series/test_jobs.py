@@ -4,9 +4,9 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.tasks.registry import all_tasks
-from clusterlab.content.week.job_proof import build_other_shop
+from clusterlab.content.week.shop_job_proof import build_other_shop
 from clusterlab.courses.models import FOR_GRADE, Assignment
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.practice import grading, selection
@@ -118,7 +118,7 @@ def test_skipping_jobs_adds_their_solutions_to_the_learners_own_shop():
     mine = f"# Mine\n{build_other_shop(1)}"
     client = submit(Candidate(task=SHIP), mine).client
 
-    shop = Candidate(client=client, task=JOBS[3]).row.task.files["shop.yaml"]
+    shop = Candidate(client=client, task=SHOP_JOB_NAMES[3]).row.task.files["shop.yaml"]
 
     assert shop.startswith("# Mine\n")
     assert read_objects(shop) == read_objects(build_other_shop(3))
@@ -127,4 +127,4 @@ def test_skipping_jobs_adds_their_solutions_to_the_learners_own_shop():
 def test_timed_practice_leaves_the_jobs_out():
     chosen = {*selection.pick_exam(None), *selection.pick_short_exam(None)}
 
-    assert not any(all_tasks()[name].job for name in chosen)
+    assert not any(all_tasks()[name].shop_job for name in chosen)

@@ -6,11 +6,11 @@ import pytest
 
 from clusterlab.authoring.checker import cover_variables
 from clusterlab.content.lessons import registry as lessons
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.tasks import proof, registry
 from clusterlab.content.tasks.loader import load_task, read_definition
 from clusterlab.content.tasks.schema import LEVELS, TOPICS
-from clusterlab.content.week import job_proof
+from clusterlab.content.week import shop_job_proof
 from tests.support.cause_laws import check_causes_in_proofs
 
 pytestmark = pytest.mark.slow
@@ -48,7 +48,9 @@ def test_a_bundled_task_is_complete(folder):
     else:
         assert sum(check.points > 0 for check in definition.checks.values()) >= 2
         assert any(each.earns for each in definition.partial.values())
-        assert task.job or any(each.texts["en"].task != task.texts["en"].task for each in others)
+        assert task.shop_job or any(
+            each.texts["en"].task != task.texts["en"].task for each in others
+        )
     for language, text in task.texts.items():
         assert {(each.texts[language].title, each.texts[language].summary) for each in others} == {
             (text.title, text.summary)
@@ -84,6 +86,6 @@ def test_a_task_grades_its_solutions_as_stated_with_every_value_of_its_variables
         assert list(proof.find_mistakes(task)) == [], variables
 
 
-@pytest.mark.parametrize("name", JOBS)
+@pytest.mark.parametrize("name", SHOP_JOB_NAMES)
 def test_a_job_can_be_done_from_another_learners_shop_and_its_night_shows(name):
-    assert list(job_proof.find_mistakes(name)) == []
+    assert list(shop_job_proof.find_mistakes(name)) == []

@@ -5,7 +5,7 @@ from django.test import Client
 from django.utils import timezone
 from django.utils.html import strip_tags
 
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.lessons.models import Run
 from clusterlab.on_call.models import Investigation
 from clusterlab.practice.models import Attempt
@@ -72,7 +72,7 @@ def test_looking_at_something_does_not_replace_an_unfinished_lesson(client: Clie
     work_on(client, EARLIER)
 
     Candidate(client=client, task=SURVIVAL)
-    Candidate(client=client, task=JOBS[0])
+    Candidate(client=client, task=SHOP_JOB_NAMES[0])
     Candidate(client=client, day="saturday")
     take_alert(client)
     client.post("/lesson/apply-a-manifest/start")
@@ -100,9 +100,9 @@ def test_finishing_an_older_lesson_leads_back_to_the_one_that_it_interrupted(
 
 def test_a_job_leads_to_the_next_one_past_a_lesson_that_was_only_opened(client: Client) -> None:
     client.post("/lesson/apply-a-manifest/start")
-    Candidate(client=client, task=JOBS[0]).attempt.tasks.update(won_shop="# Mine")
+    Candidate(client=client, task=SHOP_JOB_NAMES[0]).attempt.tasks.update(won_shop="# Mine")
     Attempt.objects.update(finished_at=timezone.now())
-    client.post("/night", {"after": JOBS[0]})
+    client.post("/night", {"after": SHOP_JOB_NAMES[0]})
     Investigation.objects.update(answer={}, ended_at=timezone.now())
 
-    assert next_step(client) == JOBS[1]
+    assert next_step(client) == SHOP_JOB_NAMES[1]

@@ -67,7 +67,7 @@ def test_a_newcomer_sees_both_courses_and_a_link_to_the_first_job() -> None:
 
     parts = ("Kubernetes basics", "/lesson/project", "Running real applications")
     assert [page.index(each) for each in parts] == sorted(page.index(each) for each in parts)
-    assert page.index(f'href="#{PARTS[0].job}"') < page.index(f'id="{PARTS[0].job}"')
+    assert page.index(f'href="#{PARTS[0].shop_job}"') < page.index(f'id="{PARTS[0].shop_job}"')
 
 
 def test_the_second_course_follows_the_project(person: Person) -> None:
@@ -99,8 +99,8 @@ def test_the_second_course_is_in_parts_and_shows_no_numbers() -> None:
 def test_a_part_ends_with_its_job_unless_the_learner_continues(person: Person) -> None:
     size = len(PARTS[0].lessons)
     record(person, SECOND[:size])
-    assert serialized(SECOND[size - 1], person)["next"]["fields"]["task"] == PARTS[0].job
-    assert choose_next_step(person, "en").fields["task"] == PARTS[0].job
+    assert serialized(SECOND[size - 1], person)["next"]["fields"]["task"] == PARTS[0].shop_job
+    assert choose_next_step(person, "en").fields["task"] == PARTS[0].shop_job
 
     record(person, [SECOND[size]])
 
@@ -206,7 +206,9 @@ def test_an_early_lesson_keeps_its_place_in_the_second_course(person: Person, na
     place = SECOND.index(name)
     record(person, SECOND[:place])
     attempt = Attempt.objects.create(person=person, mode=PRACTICE)
-    attempt.tasks.create(number=1, name=PARTS[0].job, variant={}, max_points=8, won_shop="passed")
+    attempt.tasks.create(
+        number=1, name=PARTS[0].shop_job, variant={}, max_points=8, won_shop="passed"
+    )
     Attempt.objects.update(finished_at=timezone.now() - timedelta(days=1))
     assert serialized(SECOND[place - 1], person)["next"]["href"] == f"/lesson/{name}"
     assert suggestion(person) == name

@@ -1,8 +1,8 @@
-"""Jobs: work on one lab that can be suspended.
+"""Fibers: work on one lab that can be suspended.
 
-A job runs in a greenlet. The engine reports its work through `budget.charge`, and once the job's
-slice is over, the next report switches back to the caller. A suspended job has left its lab in the
-middle of a change, so nothing else may touch that lab until the job ends.
+A fiber runs in a greenlet. The engine reports its work through `budget.charge`, and once the fiber's
+slice is over, the next report switches back to the caller. A suspended fiber has left its lab in the
+middle of a change, so nothing else may touch that lab until the fiber ends.
 """
 
 from collections.abc import Callable, Iterable
@@ -15,7 +15,7 @@ from clusterlab.runtime.failover.crashes import Suspect
 from simulation.kernel import budget
 
 
-class Job(greenlet):
+class Fiber(greenlet):
     """A function that runs one slice at a time. It starts with an empty set of context variables."""
 
     def __init__(self, work: Callable[[], None]) -> None:
@@ -28,7 +28,7 @@ class Job(greenlet):
     def run(self) -> None:
         """Do the work. Only greenlet calls this."""
         with budget.time_slices(self._pause_if_due):
-            # Hosts run without the garbage collector, so a finished job must not hold on to its lab.
+            # Hosts run without the garbage collector, so a finished fiber must not hold on to its lab.
             self._work.pop()()
 
     def resume(self, until: float) -> bool:
@@ -39,13 +39,13 @@ class Job(greenlet):
         return bool(self.dead)
 
     def cancel(self) -> None:
-        """Unwind a suspended job. Its lab is unusable afterward."""
+        """Unwind a suspended fiber. Its lab is unusable afterward."""
         self._is_canceled = True
         self.throw()
 
     @property
     def cpu_s(self) -> float:
-        """CPU time that this job has used, not counting what ran between its slices."""
+        """CPU time that this fiber has used, not counting what ran between its slices."""
         running_s = clock.thread_time() - self._resumed_cpu_s if getcurrent() is self else 0.0
         return self._cpu_s + running_s
 
@@ -62,19 +62,19 @@ class Job(greenlet):
 
 
 def cpu_time() -> float:
-    """Return a CPU clock in seconds that stops while the calling job is suspended."""
-    job = getcurrent()
-    return job.cpu_s if isinstance(job, Job) else clock.thread_time()
+    """Return a CPU clock in seconds that stops while the calling fiber is suspended."""
+    fiber = getcurrent()
+    return fiber.cpu_s if isinstance(fiber, Fiber) else clock.thread_time()
 
 
 def work_on(suspect: Suspect | None) -> None:
-    """Tell the calling job, if there is one, which message the following work belongs to."""
-    job = getcurrent()
-    if isinstance(job, Job):
-        job.work_on(suspect)
+    """Tell the calling fiber, if there is one, which message the following work belongs to."""
+    fiber = getcurrent()
+    if isinstance(fiber, Fiber):
+        fiber.work_on(suspect)
 
 
-def deferred_jobs(jobs: Iterable[Job]) -> list[Job]:
-    """Return the long jobs that must wait for older ones to end. A job's memory grows with its work."""
-    long = [job for job in jobs if job.cpu_s >= limits.LONG_JOB_S]
-    return sorted(long, key=lambda job: job.started_at)[limits.LONG_JOBS_MAX :]
+def deferred_fibers(fibers: Iterable[Fiber]) -> list[Fiber]:
+    """Return the long fibers that must wait for older ones to end. A fiber's memory grows with its work."""
+    long = [fiber for fiber in fibers if fiber.cpu_s >= limits.LONG_FIBER_S]
+    return sorted(long, key=lambda fiber: fiber.started_at)[limits.LONG_FIBERS_MAX :]

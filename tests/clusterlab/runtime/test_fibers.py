@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from clusterlab.runtime import jobs, keys, limits
+from clusterlab.runtime import fibers, keys, limits
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.labs import lookback
 from clusterlab.runtime.labs.lifecycle import open_lab
@@ -76,7 +76,7 @@ def rig(monkeypatch: pytest.MonkeyPatch) -> Iterator[Rig]:
             work_in_slices()
         return submit(lab, command, id, actor)
 
-    monkeypatch.setattr(limits, "JOB_SLICE_S", 0.0)
+    monkeypatch.setattr(limits, "FIBER_SLICE_S", 0.0)
     monkeypatch.setattr(limits, "QUERY_MS_PER_TURN", 0)
     monkeypatch.setattr(publisher, "encode_message", record)
     monkeypatch.setitem(queries._QUESTIONS, "slow", slow_query)
@@ -108,7 +108,7 @@ def test_a_query_is_suspended_only_after_its_slice_is_over(
         return {}
 
     lab = rig.open()
-    monkeypatch.setattr(limits, "JOB_SLICE_S", 0.02)
+    monkeypatch.setattr(limits, "FIBER_SLICE_S", 0.02)
     monkeypatch.setitem(queries._QUESTIONS, "slow", timed_query)
     post(lab, query("q"))
 
@@ -176,12 +176,12 @@ def test_viewers_hear_that_their_lab_is_busy(rig: Rig, clock: FakeClock) -> None
     assert [each["lab"] for each in rig.sent if each["t"] == "busy"] == [busy]
 
 
-def test_jobs_take_turns_when_a_turn_has_no_time_for_all(
+def test_fibers_take_turns_when_a_turn_has_no_time_for_all(
     rig: Rig, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     labs = [rig.open() for _ in range(3)]
-    monkeypatch.setattr(limits, "JOB_SLICE_S", 60.0)
-    monkeypatch.setattr(limits, "JOB_SLICES_PER_TURN_S", 0.0)
+    monkeypatch.setattr(limits, "FIBER_SLICE_S", 60.0)
+    monkeypatch.setattr(limits, "FIBER_SLICES_PER_TURN_S", 0.0)
     for lab in labs:
         post(lab, query(lab))
     rig.turn()
@@ -192,12 +192,12 @@ def test_jobs_take_turns_when_a_turn_has_no_time_for_all(
     assert list(rig.host.suspended) == [second, third, first]
 
 
-def test_a_long_job_waits_until_an_older_one_ends(
+def test_a_long_fiber_waits_until_an_older_one_ends(
     rig: Rig, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     older, newer = rig.open(), rig.open()
-    monkeypatch.setattr(limits, "LONG_JOB_S", 0.0)
-    monkeypatch.setattr(limits, "LONG_JOBS_MAX", 1)
+    monkeypatch.setattr(limits, "LONG_FIBER_S", 0.0)
+    monkeypatch.setattr(limits, "LONG_FIBERS_MAX", 1)
     post(older, query("older"))
     rig.turn()
     post(newer, query("newer"))
@@ -213,19 +213,19 @@ def test_a_long_job_waits_until_an_older_one_ends(
 
 
 @pytest.mark.parametrize(
-    ("busy", "long_job_s", "taken"),
+    ("busy", "long_fiber_s", "taken"),
     [(2, 60.0, 1), (1, 60.0, 3), (2, 0.0, 3)],
-    ids=["backlog", "no backlog", "long jobs only"],
+    ids=["backlog", "no backlog", "long fibers only"],
 )
 def test_a_host_with_a_backlog_takes_one_lab_at_a_time(
-    rig: Rig, monkeypatch: pytest.MonkeyPatch, busy: int, long_job_s: float, taken: int
+    rig: Rig, monkeypatch: pytest.MonkeyPatch, busy: int, long_fiber_s: float, taken: int
 ) -> None:
     for lab in [rig.open() for _ in range(busy)]:
         post(lab, query(lab))
     rig.turn()
-    monkeypatch.setattr(limits, "BACKLOG_JOBS", 2)
-    monkeypatch.setattr(limits, "LONG_JOB_S", long_job_s)
-    monkeypatch.setattr(limits, "JOB_SLICE_S", 60.0)
+    monkeypatch.setattr(limits, "BACKLOG_FIBERS", 2)
+    monkeypatch.setattr(limits, "LONG_FIBER_S", long_fiber_s)
+    monkeypatch.setattr(limits, "FIBER_SLICE_S", 60.0)
     monkeypatch.setattr(limits, "TAKE_S", 60.0)
     rig.host.slices_left_s = 60.0
     waiting = {open_lab().lab_id for _ in range(3)}
@@ -267,21 +267,21 @@ def test_a_command_that_a_shutdown_interrupts_is_replayed_in_slices_by_the_next_
     assert archive.restore(Lab.objects.get(id=lab), live.now).universe.digest() == live.digest()
 
 
-def test_a_job_is_not_billed_for_what_runs_between_its_slices(clock: FakeClock) -> None:
+def test_a_fiber_is_not_billed_for_what_runs_between_its_slices(clock: FakeClock) -> None:
     billed = []
 
     def work() -> None:
-        started = jobs.cpu_time()
+        started = fibers.cpu_time()
         clock.work(1)
         budget.charge(SLICE_WORK + 1)
         clock.work(2)
-        billed.append(jobs.cpu_time() - started)
+        billed.append(fibers.cpu_time() - started)
 
-    job = jobs.Job(work)
-    assert not job.resume(0.0)
+    fiber = fibers.Fiber(work)
+    assert not fiber.resume(0.0)
     clock.work(10)
 
-    assert job.resume(0.0)
+    assert fiber.resume(0.0)
     assert round(billed[0]) == 3
 
 

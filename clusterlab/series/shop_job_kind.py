@@ -8,7 +8,7 @@ from django.utils.translation import get_language
 from msgspec.structs import replace
 
 from clusterlab.accounts.models import Person
-from clusterlab.content.lessons.parts import JOBS
+from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.tasks.grader import read_shop
 from clusterlab.content.tasks.schema import Task
 from clusterlab.content.tasks.shop_file import with_shop
@@ -24,7 +24,7 @@ from simulation.scenarios.runner import Snapshot
 
 
 @register
-class Job(Kind):
+class ShopJob(Kind):
     """The learner writes shop.yaml, starting from the job before."""
 
     name = "job"
@@ -33,7 +33,7 @@ class Job(Kind):
 
     def claims(self, task: Task) -> bool:
         """A school's task can take a job's name without being one."""
-        return bool(task.job)
+        return bool(task.shop_job)
 
     def open_in_practice(self, request: HttpRequest, task: Task) -> HttpResponse:
         """Continue the learner's attempt, if they have one."""
@@ -45,7 +45,7 @@ class Job(Kind):
             return task
         if mode == PRACTICE:
             return progress.carry_over(person, _step(task), task)
-        solves_another = not set(JOBS[: task.job - 1]).isdisjoint(names)
+        solves_another = not set(SHOP_JOB_NAMES[: task.shop_job - 1]).isdisjoint(names)
         if solves_another or withheld_from(person.pk, task).files:
             return replace(with_shop(task, ""), origin=progress.WITHHELD)
         return task
@@ -68,4 +68,4 @@ class Job(Kind):
 
 
 def _step(task: Task) -> Step:
-    return SHOP_JOBS.list_steps()[task.job - 1]
+    return SHOP_JOBS.list_steps()[task.shop_job - 1]
