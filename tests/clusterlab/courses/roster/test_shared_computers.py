@@ -36,7 +36,7 @@ def test_a_sign_in_ends_with_the_browser_and_hides_the_link_unless_it_stays(clie
     Candidate(client=client)
 
     assert bool(client.cookies[visitors.COOKIE]["max-age"]) == stays
-    for path in ("/", f"/courses/{student.course_id}"):
+    for path in ("/learned", f"/courses/{student.course_id}"):
         page = client.get(path).text
         assert "Student 01" in page and (student.secret in page) == stays
 

@@ -336,7 +336,7 @@ def test_a_link_in_the_code_box_opens_on_this_site():
 
 def test_signing_out_comes_with_a_reminder_to_save_the_link():
     student, browser = enroll(new_course())
-    for url in ("/", f"/courses/{student.course_id}"):
+    for url in ("/learned", f"/courses/{student.course_id}"):
         reminder = browser.get(url).text.partition("Save your personal sign-in link first")[2]
         assert student.secret in reminder.partition("Sign out</button>")[0]
 

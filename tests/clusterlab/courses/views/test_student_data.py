@@ -135,7 +135,7 @@ def test_a_student_cannot_delete_their_coursework(course):
     before = row_counts()
     new_attempt(student.person, "my own")
     visitors.record_owner(student.person, open_lab())
-    assert "Delete and sign out" in browser.get("/").text
+    assert "Delete and sign out" in browser.get("/learned").text
 
     browser.post("/course/forget")
 
