@@ -210,4 +210,5 @@ def test_the_first_screen_leads_to_the_jobs_and_to_testing_your_own_manifests(
     expect(page.get_by_role("button", name="Ship the shop")).to_be_in_viewport()
 
     own.click()
-    expect(page.get_by_role("tab", name="Chaos test")).to_have_attribute("aria-selected", "true")
+    expect(page.get_by_text("Will your apps survive?")).to_be_in_viewport()
+    expect(page.get_by_role("textbox", name="YAML editor")).to_be_visible()
