@@ -12,6 +12,7 @@ pytestmark = pytest.mark.slow
 
 def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site):
     room = Classroom(visit, site, sheet="# survival-challenge: survive-any-node\ncue\n")
+    room.next("Start class")
     page, projector, student = room.page, room.project("en"), room.enter("Mina", "en")
     lab = ConsoleLab(page).area
     lab.get_by_role("tab", name="Chaos test").click()
