@@ -8,6 +8,7 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils.translation import gettext
 
+from clusterlab.labs.links import get_link_or_404
 from clusterlab.runtime.masking.lab_secrets import LabSecrets, load_mask, save_mask
 from clusterlab.runtime.models import Link
 from clusterlab.runtime.storage import archive
@@ -22,7 +23,7 @@ def masks_secrets(view: View) -> View:
     @wraps(view)
     def respond(request: HttpRequest, lab_id: str, **more: Any) -> HttpResponse:
         response = view(request, lab_id, **more)
-        link = response.status_code == 200 and Link.find(lab_id, request.GET.get("k", ""))
+        link = response.status_code == 200 and get_link_or_404(request, lab_id)
         if not link or link.role != Link.VIEWER:
             return response
         if (mask := load_mask(link.lab_id)) is None:
