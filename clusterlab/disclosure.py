@@ -5,6 +5,7 @@ have a reason to withhold something, such as courses, register a rule.
 """
 
 from collections.abc import Callable, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from django.conf import settings
@@ -56,26 +57,30 @@ def rule(function: Rule) -> Rule:
 def disclose(
     person_id: int | None, exercises: Sequence[Task | str], lesson: Lesson | None = None
 ) -> list[Withheld]:
-    """Return what a person can't see of some exercises, given as tasks or by name. Pass `lesson` for its challenge."""
+    """Return what a person can't see of some exercises, given as tasks or by name. Pass `lesson` for its challenge.
+
+    A name only gets the registered rules, so pass the task to ask about a solution or starting files.
+    """
     names = [_shared_task(lesson) if lesson else _name(each) for each in exercises]
     # A job's solution is a whole shop, and so is the file that it starts with.
-    earlier = {
-        name: SHOP_JOB_NAMES[: SHOP_JOB_NAMES.index(name)] if name in SHOP_JOB_NAMES else ()
-        for name in names
-    }
-    found = dict.fromkeys((*names, *(e for each in earlier.values() for e in each)), Withheld())
+    earlier = list(map(_list_earlier_jobs, exercises))
+    found = dict.fromkeys(chain(names, *earlier), Withheld())
     for each in _RULES:
         for name, withheld in each(
             person_id or NOBODY, set(found), lesson.name if lesson else ""
         ).items():
             found[name] = found[name].merge(withheld)
 
-    def decide(exercise: Task | str, name: str) -> Withheld:
-        before = next(filter(None, (found[each].solution for each in earlier[name])), "")
+    def decide(exercise: Task | str, name: str, jobs: Sequence[str]) -> Withheld:
+        before = next(filter(None, (found[each].solution for each in jobs)), "")
         site = _site_reason(exercise) if isinstance(exercise, Task) else ""
-        return Withheld(site).merge(found[name]).merge(Withheld(before, files=before))
+        return (
+            Withheld(site, files=site if jobs else "")
+            .merge(found[name])
+            .merge(Withheld(before, files=before))
+        )
 
-    return list(map(decide, exercises, names))
+    return list(map(decide, exercises, names, earlier))
 
 
 def withheld_from(
@@ -106,6 +111,11 @@ def challenge_tasks() -> dict[str, list[str]]:
 
 def _name(exercise: Task | str) -> str:
     return exercise if isinstance(exercise, str) else exercise.name
+
+
+def _list_earlier_jobs(exercise: Task | str) -> Sequence[str]:
+    """A school's task can take a job's name without being one."""
+    return SHOP_JOB_NAMES[: max(exercise.shop_job - 1, 0)] if isinstance(exercise, Task) else ()
 
 
 def _shared_task(lesson: Lesson) -> str:

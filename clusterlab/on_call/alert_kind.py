@@ -26,7 +26,7 @@ class Alert(Kind):
     """The attempt has the clock, the saved lab and the grade, and an investigation has the rest."""
 
     name = ALERT
-    is_short = is_in_practice = False
+    fits_exam = is_in_practice = False
     exam_role = Link.OWNER
     """An examinee gets no picture, but an alert has its covered one."""
 

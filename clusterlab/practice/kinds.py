@@ -14,6 +14,7 @@ from clusterlab.content.tasks import grader
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
 from clusterlab.content.tasks.level import Disaster, LevelTry
 from clusterlab.content.tasks.schema import Task
+from clusterlab.lessons.pages.left_off import NextStep
 from clusterlab.practice.models import EXAM, TASK, AttemptTask
 from clusterlab.runtime.models import Link
 from simulation.kernel.records import Json
@@ -29,11 +30,21 @@ class Opened(NamedTuple):
     """Runs in the transaction that gives the task its link."""
 
 
+class Ending(NamedTuple):
+    """What an exercise's results offer."""
+
+    next: NextStep | None
+    """`choose_next_step` returns the usual one."""
+    shop_url: str = ""
+    """Where to download the learner's shop.yaml, if they have one."""
+
+
 class Kind:
     """A task that the learner solves in a workspace, and that its checks grade."""
 
     name = TASK
-    is_short = True
+    """Attempts store it, so renaming it takes a migration."""
+    fits_exam = True
     """Whether a practice exam can pick it."""
     is_in_practice = True
     """Whether Practice lists it."""
@@ -85,8 +96,8 @@ class Kind:
         """Save what a winning try on the stage leaves, and return what its report adds."""
         return {}
 
-    def describe_ending(self, row: AttemptTask) -> dict[str, Any] | None:
-        """Return what the results offer next, instead of more practice."""
+    def describe_ending(self, row: AttemptTask) -> Ending | None:
+        """Return what the results of an untimed attempt offer next."""
         return None
 
 

@@ -85,7 +85,7 @@ def _render_results(request: HttpRequest, attempt: Attempt) -> HttpResponse:
             if (group := [each for each in tasks if each.topic == key])
         },
         "cards": cards,
-        "job": kind_of(tasks[0]).describe_ending(tasks[0]),
+        "ending": attempt.mode == PRACTICE and kind_of(tasks[0]).describe_ending(tasks[0]),
         "has_missed": any(each["can_retry"] for each in missed),
         "expanded": ([each for each in missed if each["commands"]] or missed or cards)[0]["number"],
     }

@@ -26,9 +26,9 @@ UNTRIED_SCORE = 0.5
 
 
 def pick_variant(name: str) -> Task | None:
-    """Return a new variant of a task. A bundled survival task has one, so that costs can be compared."""
+    """Return a new variant of a task. Some bundled kinds have only one, so that costs can be compared."""
     sample = all_tasks().get(name)
-    if sample and sample.definition.survival and sample.source == BUNDLED:
+    if sample and not kind_for(sample).has_variants and sample.source == BUNDLED:
         return sample
     return find_task(name, new_seed())
 
@@ -58,7 +58,7 @@ def _take_turns(
     person: Person | None, tasks: dict[str, Task], topics: Iterable[str], turn: Turn
 ) -> list[str]:
     """Order tasks so that topics alternate. `turn(topic, n)` ranks a topic's nth freshest task."""
-    short = (name for name, task in tasks.items() if kind_for(task).is_short)
+    short = (name for name, task in tasks.items() if kind_for(task).fits_exam)
     names = _freshest_first(person, short)
     turns = {
         name: turn(topic, n)
@@ -70,7 +70,7 @@ def _take_turns(
 
 def pick_missed(attempt: Attempt) -> list[str]:
     """Return the tasks that lost the most points in an attempt."""
-    short = attempt.tasks.filter(kind__in=[name for name, each in KINDS.items() if each.is_short])
+    short = attempt.tasks.filter(kind__in=[name for name, each in KINDS.items() if each.fits_exam])
     scores = short.values_list("name", "points", "max_points")
     lost = {name: points - most for name, points, most in scores if points not in (None, most)}
     return sorted(lost, key=lost.__getitem__)[: limits.SHORT_EXAM_TASKS]

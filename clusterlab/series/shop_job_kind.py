@@ -4,6 +4,7 @@ from collections.abc import Collection
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
+from django.urls import reverse
 from django.utils.translation import get_language
 from msgspec.structs import replace
 
@@ -14,7 +15,7 @@ from clusterlab.content.tasks.schema import Task
 from clusterlab.content.tasks.shop_file import with_shop
 from clusterlab.disclosure import withheld_from
 from clusterlab.lessons.pages.next_steps import choose_next_step
-from clusterlab.practice.kinds import Kind, register
+from clusterlab.practice.kinds import Ending, Kind, register
 from clusterlab.practice.models import PRACTICE, AttemptTask
 from clusterlab.series import progress, start, workspace
 from clusterlab.series.catalog import SHOP_JOBS, Step
@@ -28,7 +29,7 @@ class ShopJob(Kind):
     """The learner writes shop.yaml, starting from the job before."""
 
     name = "job"
-    is_short = is_in_practice = has_variants = False
+    fits_exam = is_in_practice = has_variants = False
     opens_file = True
 
     def claims(self, task: Task) -> bool:
@@ -58,13 +59,13 @@ class ShopJob(Kind):
         """The next job starts from these manifests."""
         return {"won_shop": read_shop(final)}
 
-    def describe_ending(self, row: AttemptTask) -> dict[str, Any] | None:
+    def describe_ending(self, row: AttemptTask) -> Ending | None:
         """Offer a passed job's night, or else the learner's next step."""
-        if row.attempt.mode != PRACTICE or not progress.is_won(row):
+        if not progress.is_won(row):
             return None
         person = row.attempt.person
         step = offer_night(person, _step(row.task)) or choose_next_step(person, get_language())
-        return {"name": row.name, "next": step}
+        return Ending(step, reverse("job-download", args=[row.name]))
 
 
 def _step(task: Task) -> Step:

@@ -33,7 +33,7 @@ def describe_origin(step: Step, task: Task) -> str:
     if task.files[SHOP_FILE]:
         return gettext("The shop reopened from your shop.yaml.")
     return gettext(
-        "shop.yaml is empty, because an earlier job is still your homework. Do that first."
+        "shop.yaml is empty, because it would give away an earlier job. Do that job first."
     )
 
 

@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 from django.test import Client
+from msgspec.structs import replace
 
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.registry import all_tasks
@@ -14,6 +15,7 @@ from clusterlab.content.tasks.schema import Task
 from clusterlab.courses import dates
 from clusterlab.courses.models import EXAM, FOR_GRADE, Course, Student
 from clusterlab.courses.views.student_data import _collect
+from clusterlab.disclosure import disclose
 from clusterlab.labs.protocol import without_diagnosis
 from clusterlab.practice import attempts, task_labs
 from clusterlab.practice.kinds import KINDS
@@ -172,7 +174,7 @@ def test_no_withheld_answer_leaks_and_every_next_step_opens(
     if kind == "alert" and entrance not in ASSIGNED:
         assert response.status_code == (403 if is_protected else 302)
         return
-    if entrance == "missed" and not KINDS[kind].is_short:
+    if entrance == "missed" and not KINDS[kind].fits_exam:
         assert response.status_code == 404
         return
     attempt = Attempt.objects.get(pk=response["Location"].split("/")[3])
@@ -201,6 +203,22 @@ def test_a_stored_exam_with_two_jobs_does_not_hand_out_the_first_answer() -> Non
     assert Attempt.objects.get().tasks.get(number=2).task.files["shop.yaml"] == ""
 
 
+def test_a_site_that_hides_solutions_hides_the_one_that_a_job_starts_from(settings) -> None:
+    settings.HIDE_SOLUTIONS = True
+
+    assert Candidate(task=SECOND_JOB).row.task.files["shop.yaml"] == ""
+
+
+def test_a_task_that_only_has_a_jobs_name_gives_no_job_away() -> None:
+    student, _ = enroll(new_course())
+    protect(student.course, FIRST_JOB, "homework")
+    job, namesake = all_tasks()[SECOND_JOB], replace(all_tasks()[TASK], name=SECOND_JOB)
+
+    withheld = disclose(student.person_id, [job, namesake])
+
+    assert [bool(each.solution) for each in withheld] == [True, False]
+
+
 def test_an_edit_to_an_alert_does_not_change_an_attempt_at_it(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -216,10 +234,12 @@ def test_an_edit_to_an_alert_does_not_change_an_attempt_at_it(
 
 def test_stored_attempts_get_their_kinds() -> None:
     student, browser = enroll(new_course())
-    for kind, (name, _) in EXERCISES.items():
-        enter(browser, student, name, "homework" if kind == "alert" else ENTRANCES[kind][0])
+    stored = {"task", "survival", "job", "alert", "day"}
+    for kind in sorted(stored):
+        entrance = "homework" if kind == "alert" else ENTRANCES[kind][0]
+        enter(browser, student, EXERCISES[kind][0], entrance)
 
     migrate_again("practice", "0011_kind")
 
     kinds = dict(Attempt.objects.values_list("tasks__kind", "tasks__name"))
-    assert kinds.keys() == EXERCISES.keys() and kinds["job"] == SECOND_JOB
+    assert kinds.keys() == stored and kinds["job"] == SECOND_JOB

@@ -10,7 +10,7 @@ class Survival(Kind):
     """Its checks run the chaos test, which takes too long for a practice exam."""
 
     name = "survival"
-    is_short = has_variants = False
+    fits_exam = has_variants = False
     opens_file = True
 
     def claims(self, task: Task) -> bool:
