@@ -217,7 +217,7 @@ RECYCLE_LOCK = f"{_OURS}going"
 WEB_SEEN = f"{_OURS}web"
 """The Unix time at which a web server last reported that it's running."""
 
-BACKUP_FAILURE = f"{_OURS}backup-failure"
+BACKUP_FAILURE = f"{_OURS}backup"
 """Why the latest try at a nightly backup failed."""
 SITE = f"{_OURS}site"
 """The ID of the site that uses this Redis. `manage.py up` keeps it current."""

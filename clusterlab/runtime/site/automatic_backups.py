@@ -56,8 +56,7 @@ def back_up_nightly() -> None:
                 _delete_expired_updates(folder, now)
     except BackupFailed as problem:
         log.error("The nightly backup failed, and will be tried again: %s", problem)
-        # Redis still works when the disk is full.
-        keys.connection().set(keys.BACKUP_FAILURE, str(problem), ex=limits.BACKUP_FAILURE_SHOWN_S)
+        record_failure(str(problem))
     else:
         keys.connection().delete(keys.BACKUP_FAILURE)
 
@@ -65,6 +64,11 @@ def back_up_nightly() -> None:
 def latest_nightly(state: Path) -> Path | None:
     """Return the newest nightly backup."""
     return max((state / FOLDER).glob(f"{NIGHTLY}*"), default=None)
+
+
+def record_failure(reason: str) -> None:
+    """Keep the reason for the site's status. Redis still works when the disk is full."""
+    keys.connection().set(keys.BACKUP_FAILURE, reason, ex=limits.BACKUP_FAILURE_SHOWN_S)
 
 
 def read_failure() -> str:

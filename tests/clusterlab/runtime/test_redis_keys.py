@@ -25,7 +25,7 @@ from clusterlab.runtime.labs import lifecycle, lookback, recordings
 from clusterlab.runtime.messaging import mailbox, status_reports
 from clusterlab.runtime.messaging.mailbox import Message
 from clusterlab.runtime.models import Lab
-from clusterlab.runtime.site import site_lock
+from clusterlab.runtime.site import automatic_backups, site_lock
 from clusterlab.runtime.storage import lab_cache
 from simulation.scenarios.recording import Recording
 from tests.support.server.candidate import Candidate
@@ -83,6 +83,7 @@ def a_short_life() -> None:
     timing.publish_deadlines()
     # A worker records a check of a challenge.
     recordings.save("check", Recording())
+    automatic_backups.record_failure("The disk is full.")
     # An LMS starts a launch.
     tickets.issue(tickets.STATE, {}, lti_limits.STATE_S)
 
