@@ -87,12 +87,12 @@ services:
     <<: *app
     # Each one can use one core.
     scale: ${HEAVY_WORKERS:-2}
-    command: nice -n 15 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q tries -n tries@%h -l WARNING
+    command: nice -n 19 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q tries -n tries@%h -l WARNING
   heavy:
     <<: *app
     # Each one can use one core.
     scale: ${HEAVY_WORKERS:-2}
-    command: nice -n 15 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q heavy -n heavy@%h -l WARNING
+    command: nice -n 19 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q heavy -n heavy@%h -l WARNING
   beat:
     <<: *app
     command: celery -A clusterlab beat --schedule /tmp/beat --pidfile= -l WARNING

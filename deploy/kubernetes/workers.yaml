@@ -82,7 +82,7 @@ spec:
       containers:
         - name: heavy
           image: clusterlab
-          command: [sh, -c, "exec nice -n 15 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q heavy -n heavy@%h -l WARNING"]
+          command: [sh, -c, "exec nice -n 19 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q heavy -n heavy@%h -l WARNING"]
           resources: {requests: {cpu: 50m, memory: 512Mi}}
 ---
 apiVersion: apps/v1
@@ -97,7 +97,7 @@ spec:
       containers:
         - name: tries
           image: clusterlab
-          command: [sh, -c, "exec nice -n 15 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q tries -n tries@%h -l WARNING"]
+          command: [sh, -c, "exec nice -n 19 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q tries -n tries@%h -l WARNING"]
           resources: {requests: {cpu: 50m, memory: 256Mi}}
 ---
 apiVersion: apps/v1

@@ -46,6 +46,7 @@ def withhold(person_id: int, names: set[str], lesson: str) -> dict[str, Withheld
     assigned = {name for each in assignments if each.kind != LESSONS for name in each.items}
     # A copy's solution may still solve its original, and the other copies.
     originals = private_tasks.find_originals(names | assigned) if assigned else {}
+    open_exams = [each for each in assignments if _can_take(each, person_id)]
     challenge_tasks = cache(disclosure.challenge_tasks)
 
     def covers(assignment: Assignment, name: str) -> bool:
@@ -57,7 +58,7 @@ def withhold(person_id: int, names: set[str], lesson: str) -> dict[str, Withheld
 
     def find_reasons(name: str) -> Iterator[Withheld]:
         covering = [each for each in assignments if covers(each, name)]
-        yield from (_hide_for_exam(each, name, each in covering) for each in assignments)
+        yield from (_hide_for_exam(each, name, each in covering) for each in open_exams)
         for reason in (_hide_until_due, _protect, _hide_while_running):
             yield from (reason(each, name) for each in covering)
 
@@ -66,7 +67,7 @@ def withhold(person_id: int, names: set[str], lesson: str) -> dict[str, Withheld
 
 def list_settled(assignments: list[Assignment]) -> list[Assignment]:
     """Return the assignments whose answers an instructor can show, because no student could still use them."""
-    rows = _annotate(disclosure.NOBODY).filter(pk__in=[each.pk for each in assignments])
+    rows = _annotate().filter(pk__in=[each.pk for each in assignments])
     under_way = {
         each.pk
         for each in rows.filter(
@@ -87,7 +88,7 @@ def _hide_until_due(assignment: Assignment, name: str) -> Withheld:
         return Withheld(message % {"title": assignment.title})
     if _is_alert(name):
         return Withheld(_explain_protection(assignment, name, due_at))
-    if due_at != _own_due_date(assignment):
+    if due_at != assignment.due_at:
         message = gettext("The solution is hidden until everyone’s due date has passed (%(when)s).")
     else:
         message = gettext("The solution is hidden until “%(title)s” is due (%(when)s).")
@@ -96,11 +97,10 @@ def _hide_until_due(assignment: Assignment, name: str) -> Withheld:
 
 
 def _protect(assignment: Assignment, name: str) -> Withheld:
-    if not assignment.protects or _is_early_alert(assignment, name):
+    if not _protects(assignment) or _is_early_alert(assignment, name):
         return Withheld()
     # Outside a course, only its author can open a private task.
-    is_visitor = assignment.covers_visitor and not is_authored(name)
-    if not (assignment.is_own or is_visitor) or _has_passed(assignment.latest_due_at):
+    if (is_authored(name) and not assignment.is_own) or _has_passed(assignment.latest_due_at):
         return Withheld()
     reason = _explain_protection(assignment, name, assignment.latest_due_at)
     return Withheld(solution=reason, cause=reason)
@@ -121,14 +121,26 @@ def _explain_protection(assignment: Assignment, name: str, end: datetime | None)
     return str(dated % {"day": day} if day else plain)
 
 
+def _can_take(exam: Assignment, person_id: int) -> bool:
+    """Return whether an exam that hides solutions is open to a person, and note their own due date on it."""
+    is_hiding = exam.kind == EXAM and exam.is_own and exam.hides_solutions
+    if not (is_hiding and scoring.accepts_work(exam, exam.latest_due_at)):
+        return False
+    adjustment = exam.adjustments.filter(student__person=person_id).first()
+    exam.own_due_at = scoring.own_due_date(exam, adjustment)
+    if (adjustment and adjustment.is_excused) or not scoring.accepts_work(exam, exam.own_due_at):
+        return False
+    unfinished = Attempt.objects.filter(assigned__submission=OuterRef("pk"), finished_at=None)
+    is_done = Q(is_finished=True) | Q(~Exists(unfinished), is_grading=True)
+    return not Submission.objects.filter(
+        is_done, assignment=exam, student__person=person_id
+    ).exists()
+
+
 def _hide_for_exam(assignment: Assignment, name: str, is_on_it: bool) -> Withheld:
     """Withholding only an open exam's own solutions would point at its tasks."""
-    if not (name and assignment.kind == EXAM and assignment.is_own and assignment.hides_solutions):
-        return Withheld()
-    due_at = _own_due_date(assignment)
-    can_start = not assignment.is_done and scoring.accepts_work(assignment, due_at)
     # An exam that allows late starts never closes, so it can't keep withholding everything.
-    is_hidden = can_start and (is_on_it or not _has_passed(due_at))
+    is_hidden = name and (is_on_it or not _has_passed(assignment.own_due_at))
     # Withholding an alert closes it in On call, which an exam without alerts has no reason to do.
     if not is_hidden or (_is_alert(name) and not assignment.alerts):
         return Withheld()
@@ -159,8 +171,11 @@ def _has_passed(moment: datetime | None) -> bool:
     return moment is not None and moment < dates.now()
 
 
-def _own_due_date(assignment: Assignment) -> datetime | None:
-    return scoring.own_due_date(assignment, Adjustment(due_at=assignment.extended_to))
+def _protects(assignment: Assignment) -> bool:
+    """This is PROTECTS, for a row that has been loaded."""
+    if assignment.kind == EXAM:
+        return bool(assignment.hides_solutions and not assignment.is_released)
+    return bool(assignment.kind == TASKS and assignment.purpose == FOR_GRADE)
 
 
 def _has_challenge_left(assignment: Assignment, person_id: int, lesson: str) -> bool:
@@ -175,42 +190,46 @@ def _has_challenge_left(assignment: Assignment, person_id: int, lesson: str) -> 
 
 
 def _load_assignments(person_id: int) -> list[Assignment]:
-    """Return the assignments that may withhold something from a person, latest first. Workspaces poll, so it's one query."""
-    applies = Q(is_own=True) | Q(is_running=True) | Q(covers_visitor=True)
-    rows = _annotate(person_id).filter(Q(hides_solutions=True) | PROTECTS, applies)
-    return list(rows.select_related("course").reverse())
+    """Return the assignments that may withhold something from a person, latest first.
+
+    Workspaces poll, so it's one query. Each subquery costs more to build than to run.
+    """
+    courses = Student.active.filter(person=person_id).values("course")
+    applies = Q(course__in=courses) | Q(pk__in=_running_exams())
+    if not settings.OPEN_PRACTICE:
+        now, span = dates.now(), timedelta(days=limits.VISITOR_PROTECTION_DAYS)
+        soon, lately = (now, now + span), (now - span, now)
+        is_due_soon = (
+            Q(due_at__range=soon)
+            | Exists(_extensions().filter(due_at__range=soon))
+            # Work without a due date is most likely done soon after it opens.
+            | Q(due_at=None, opens_at__range=lately)
+            | Q(due_at=None, opens_at=None, graded_since__range=lately)
+        )
+        applies |= Q(PROTECTS, is_due_soon, ~Exists(courses), course__deleted_at=None)
+    rows = _annotate().filter(Q(hides_solutions=True) | PROTECTS, applies)
+    return list(rows.annotate(is_own=Q(course__in=courses)).select_related("course").reverse())
 
 
-def _annotate(person_id: int) -> QuerySet[Assignment]:
-    cell = {"assignment": OuterRef("pk"), "student__person": person_id}
-    adjustments = Adjustment.objects.filter(**cell)
-    extensions = Adjustment.objects.filter(
+@cache
+def _annotate() -> QuerySet[Assignment]:
+    latest = Subquery(_extensions().order_by("-due_at").values("due_at")[:1])
+    return Assignment.active.annotate(
+        is_running=Q(pk__in=_running_exams()), latest_due_at=Coalesce(latest, "due_at")
+    )
+
+
+@cache
+def _running_exams() -> QuerySet[Attempt]:
+    running = Attempt.objects.filter(ON_THE_CLOCK, assigned__isnull=False)
+    return running.values("assigned__submission__assignment")
+
+
+@cache
+def _extensions() -> QuerySet[Adjustment]:
+    return Adjustment.objects.filter(
         assignment=OuterRef("pk"),
         due_at__gt=OuterRef("due_at"),
         is_excused=False,
-        student__in=Student.active.all(),
-    )
-    unfinished = Attempt.objects.filter(assigned__submission=OuterRef("pk"), finished_at=None)
-    is_submitted = Q(is_grading=True) & ~Exists(unfinished)
-    enrollments = Student.active.filter(person=person_id)
-    running = Attempt.objects.filter(ON_THE_CLOCK, assigned__isnull=False)
-    now, span = dates.now(), timedelta(days=limits.VISITOR_PROTECTION_DAYS)
-    is_due_soon = (
-        Q(due_at__range=(now, now + span))
-        | Exists(extensions.filter(due_at__range=(now, now + span)))
-        # Work without a due date is most likely done soon after it opens.
-        | Q(due_at=None, opened_at__range=(now - span, now))
-    )
-    covers_visitor = PROTECTS & is_due_soon & Q(course__deleted_at=None) & ~Exists(enrollments)
-    return Assignment.active.alias(opened_at=Coalesce("opens_at", "graded_since")).annotate(
-        protects=PROTECTS,
-        covers_visitor=Q(pk=None) if settings.OPEN_PRACTICE else covers_visitor,
-        is_own=Q(course__in=enrollments.values("course")),
-        is_running=Q(pk__in=running.values("assigned__submission__assignment")),
-        is_done=Exists(Submission.objects.filter(Q(is_finished=True) | is_submitted, **cell))
-        | Exists(adjustments.filter(is_excused=True)),
-        extended_to=Subquery(adjustments.values("due_at")),
-        latest_due_at=Coalesce(
-            Subquery(extensions.order_by("-due_at").values("due_at")[:1]), "due_at"
-        ),
+        student__dropped_at=None,
     )

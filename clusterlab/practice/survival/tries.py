@@ -2,6 +2,7 @@
 
 import hashlib
 from collections.abc import Iterator
+from functools import cache
 from typing import Annotated, Literal
 
 import msgspec
@@ -62,16 +63,18 @@ def play(request: HttpRequest, id: str, number: int) -> HttpResponse:
     owner, lab = f"person-{attempt.person_id}", row.link.lab_id
     # All parts come from one job.
     part, whole = move.part or 0, msgspec.structs.replace(move, part=move.part and 0)
-    text, is_protected = msgspec.json.encode(whole).decode(), bool(row.withheld.cause)
+    text = msgspec.json.encode(whole).decode()
+    # A whole class polls for its tries, and only the first request for one has to ask.
+    is_protected = cache(lambda: bool(row.withheld.cause))
 
     def enqueue(name: str) -> Job:
         cutoff = msgspec.msgpack.encode(_find_cutoff(lab, move)).hex()
-        arguments = name, row.pk, text, cutoff, is_protected, get_language()
+        arguments = name, row.pk, text, cutoff, is_protected(), get_language()
         return work.enqueue(*arguments, id=name, owner=owner)
 
     if move.do == "opening":
-        return results.respond(owner, _identify_opening(row, is_protected, move.failure), enqueue)
-    return results.respond(owner, (work.name, lab, text, is_protected), enqueue, part)
+        return results.respond(owner, _identify_opening(row, is_protected(), move.failure), enqueue)
+    return results.respond(owner, (work.name, lab, text), enqueue, part)
 
 
 def _identify_opening(

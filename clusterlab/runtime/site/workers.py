@@ -18,7 +18,7 @@ WORKER = [
 ]
 LOW_PRIORITY = 10
 """Grading a class's exams must not slow down the labs that are running."""
-LOWEST_PRIORITY = 15
+LOWEST_PRIORITY = 19
 """Tries and heavy jobs only get the time that nothing else wants."""
 
 
