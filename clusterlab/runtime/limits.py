@@ -443,7 +443,7 @@ UPDATE_BACKUPS_KEPT_DAYS = 30
 BACKUP_SPARE_BYTES = 100 * 10**6
 """Disk space that an automatic backup leaves free, so that the site can keep saving work while it's written."""
 
-BACKUP_FAILURE_SHOWN_S = 24 * 3_600
+BACKUP_FAILURE_SHOWN_S = FORGET_S
 """How long a failed backup is reported. Each retry renews or clears the report."""
 
 TIMES_SAVED_TOGETHER_MAX = 25
