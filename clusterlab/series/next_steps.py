@@ -159,6 +159,9 @@ def _list_jobs(place: Place) -> list[Activity]:
     row, job = place.latest, place.latest_step
     if row is None or job is None:
         return []
+    # A look at a job leaves the home page as it was. A saved file is in the lab's journal.
+    if place.is_glance and not (row.lab and row.lab.head):
+        return []
     is_won = job.task_name in place.won
 
     def go_on() -> NextStep | None:

@@ -61,6 +61,14 @@ def test_a_job_that_didnt_pass_leaves_no_shop_and_no_night():
     assert first_file(learner.client) == all_tasks()[SHIP].files["solution.yaml"]
 
 
+def test_the_home_page_stays_with_the_week_until_a_job_has_work_in_it():
+    learner = Candidate(task=SHIP).open()
+    assert "<h1>Seven days to Black Friday</h1>" in learner.client.get("/").text
+
+    learner.save("shop.yaml", "kind: Deployment")
+    assert "Continue job 1" in learner.client.get("/").text
+
+
 def test_starting_a_job_again_continues_it():
     client = Client()
 
