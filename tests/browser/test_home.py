@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from clusterlab.content.week.registry import known_shop
 from tests.support.browser.browser_site import update_latest
-from tests.support.browser.visitor import Visit, Visitor
+from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
 
@@ -201,7 +201,7 @@ def test_the_first_screen_leads_to_the_jobs_and_to_testing_your_own_manifests(
     visit: Visit, width: int, height: int
 ) -> None:
     page = open_home(visit(width=width, height=height)).page
-    jobs = page.get_by_role("link", name="Deploy a whole shop")
+    jobs = page.get_by_role("link", name="Ship the shop")
     own = page.get_by_role("button", name="Test your own manifests")
     for each in (jobs, own):
         expect(each).to_be_in_viewport(ratio=1)
@@ -212,3 +212,23 @@ def test_the_first_screen_leads_to_the_jobs_and_to_testing_your_own_manifests(
     own.click()
     expect(page.get_by_text("Will your apps survive?")).to_be_in_viewport()
     expect(page.get_by_role("textbox", name="YAML editor")).to_be_visible()
+    run = page.get_by_role("button", name="Run the chaos test")
+    expect(run).to_be_in_viewport(ratio=1)
+    run.click()
+    expect(page.get_by_role("heading", name="Your apps survive")).to_be_in_viewport()
+
+
+def test_a_lab_leads_to_testing_your_own_manifests_and_a_rejected_file_starts_no_test(
+    visit: Visit,
+) -> None:
+    page = open_home(visit()).page
+    page.get_by_role("button", name="Lab", exact=True).click()
+    page.wait_for_url("**/lab/**")
+    page.get_by_role("button", name="Menu").click()
+    page.get_by_role("button", name="Test your own manifests").click()
+    replace_text(page.get_by_role("textbox", name="YAML editor"), "{apiVersion: v1, kind: Typo}")
+
+    page.get_by_role("button", name="Run the chaos test").click()
+
+    expect(page.locator("#editor")).to_contain_text("no matches for kind")
+    expect(page.get_by_text("Will your apps survive?")).to_be_visible()

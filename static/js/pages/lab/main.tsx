@@ -97,10 +97,9 @@ effect(() => {
   history.replaceState(null, "", location.pathname + location.search);
   untracked(() => session.loop?.offerFor({ about: "outage" })?.onClick());
 });
-// The home page links to the chaos test of a lab for the visitor's own manifests.
+// The home page and the lab's menu link to the chaos test of a lab for the visitor's own manifests.
 if (location.hash === "#chaos") {
   history.replaceState(null, "", location.pathname + location.search);
-  session.showOverlay({ name: "chaos" });
-  session.tools.show("editor");
+  session.offerEditorTest();
 }
 presentButton?.addEventListener("click", () => setPresenting(true));

@@ -26,6 +26,8 @@ interface Props {
   mayRun: boolean;
   /** Runs the test right away, unless there already is one. */
   starts?: boolean;
+  /** Runs before each test, and returns whether to go ahead. */
+  prepare?(): Promise<boolean>;
   driver?: Driver;
   /** A test waits for the input that came before it. */
   inputs?: InputQueue;
@@ -34,7 +36,18 @@ interface Props {
   audience?: Audience;
 }
 
-export function ChaosView({ url, store, mayRun, starts, driver, inputs, watched, onWatch, audience }: Props): VNode {
+export function ChaosView({
+  url,
+  store,
+  mayRun,
+  starts,
+  prepare,
+  driver,
+  inputs,
+  watched,
+  onWatch,
+  audience,
+}: Props): VNode {
   const { tests, error, send } = useTests(url, audience);
   const { test, failure = "", app = "", x = 0, y = 0 } = watched;
   // A scroll event can arrive between a click and its redraw.
@@ -68,7 +81,10 @@ export function ChaosView({ url, store, mayRun, starts, driver, inputs, watched,
     onWatch?.(latest.current);
   }
 
-  const start = async () => inputs?.add(() => send("POST"));
+  async function start(): Promise<void> {
+    if (!prepare || (await prepare())) await inputs?.add(() => send("POST"));
+  }
+
   useDriver(driver, tests, start, play);
   const isFirstRun = Boolean(starts && mayRun && tests && !current && !driver);
   useLayoutEffect(() => void (isFirstRun && start()), [isFirstRun]);

@@ -101,7 +101,11 @@ function Choices({ session }: { session: LabSession }): VNode {
       {!hasServers(store) && (
         <button
           type="button"
-          onClick={() => session.showOverlay({ name: "chaos", ...(!session.isPresented && { starts: true }) })}
+          onClick={() =>
+            session.testsEditor
+              ? session.offerEditorTest()
+              : session.showOverlay({ name: "chaos", ...(!session.isPresented && { starts: true }) })
+          }
         >
           <Bolt />
           {t("Chaos test")}

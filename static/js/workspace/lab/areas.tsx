@@ -162,6 +162,7 @@ function OverlayView({ session, overlay }: { session: LabSession; overlay: Overl
       store={store}
       mayRun={store.mayEver}
       starts={overlay.starts}
+      prepare={() => session.prepareChaosTest()}
       watched={overlay}
       onWatch={change}
     />

@@ -188,6 +188,28 @@ export class LabSession {
     this.onOverlay(overlay);
   }
 
+  /** Whether a chaos test starts from the editor's manifest, because the user's lab has no app yet. */
+  get testsEditor(): boolean {
+    const { store } = this.lab;
+    const rows = [...Object.values(store.table("workload")), ...Object.values(store.table("pod"))];
+    return this.hasSidePanel && !this.isPresented && rows.every((row) => row.system);
+  }
+
+  /** Open the chaos test beside the manifest that it will start from. */
+  offerEditorTest(): void {
+    this.showOverlay({ name: "chaos" });
+    this.tools.show("editor");
+  }
+
+  /** Return whether the chaos test can start. If not, the editor shows why its manifest was rejected. */
+  async prepareChaosTest(): Promise<boolean> {
+    if (!this.testsEditor) return true;
+    const isAccepted = await this.tools.editor.send();
+    if (!isAccepted) this.tools.show("editor");
+    else if (phone.matches) this.tools.show("");
+    return isAccepted;
+  }
+
   /** Trace a line of the story. By default, that's the latest action. */
   showTrace(id?: string): void {
     const story = this.lab.store.table("story");
