@@ -23,6 +23,7 @@ TEXTS = (
 )
 # Commands, keys and addresses keep their documented names.
 CODE_OR_LINK = re.compile(r"`[^`]*`|\]\([^)]*\)")
+HANGUL = "[가-힣]"
 
 
 @dataclass(frozen=True)
@@ -36,19 +37,22 @@ class RetiredName:
     def pattern(self) -> str:
         """Match the synonym, unless it follows today's name in parentheses."""
         # A Korean noun runs into its particle, so only its start is a word boundary.
-        ending = r"s?\b" if self.synonym.isascii() else ""
+        ending = r"s?\b" if self.name.isascii() else ""
+        # Only Korean text has to use a Korean name.
+        start = "" if self.name.isascii() else f"^(?=.*{HANGUL}).*"
         name = re.escape(self.name)
-        return rf"(?<!{name}\()(?<!{name} \()\b{re.escape(self.synonym)}{ending}"
+        return rf"{start}(?<!{name}\()(?<!{name} \()\b{re.escape(self.synonym)}{ending}"
 
 
 def read_retired_names(glossary: str) -> list[RetiredName]:
     """Return the synonyms in the last column of the glossary's table."""
     rows = [line.split("|")[1:-1] for line in glossary.splitlines() if line.startswith("|")]
     return [
-        RetiredName(synonym, re.split(r"[,(]", english if synonym.isascii() else korean)[0].strip())
+        RetiredName(synonym, re.split(r"[,(]", english if is_english else korean)[0].strip())
         for english, korean, _meaning, retired in rows[2:]
         for synonym in map(str.strip, retired.split(","))
         if synonym
+        for is_english in [synonym.isascii() and synonym != english.strip()]
     ]
 
 

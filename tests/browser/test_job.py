@@ -13,7 +13,7 @@ def test_a_learner_ships_the_shop_from_an_empty_file_and_is_paged_about_it(visit
     visitor = visit(width=1366, height=650)
     page = visitor.page
     page.goto(f"{visitor.site.url}/")
-    page.get_by_role("link", name="Deploy a whole shop").click()
+    page.get_by_role("link", name="Ship the shop").click()
     page.get_by_role("button", name="Ship the shop").click()
     visitor.wait_for_prompt()
 

@@ -11,6 +11,7 @@ GLOSSARY = """\
 | --- | --- | --- | --- |
 | Customer | 손님 | Someone who visits the shop | shopper, 고객 |
 | Course (a learner's) | 과정 | A series of lessons | 코스 |
+| Gateway API | 게이트웨이 API | The successor to Ingress | Gateway API |
 | Quorum | 정족수 | A majority | 쿼럼 |
 | Zone | 영역 | A group of nodes | |
 """
@@ -42,6 +43,12 @@ def test_a_retired_name_is_reported_with_its_file_and_line(tmp_path: Path, path:
     ]
 
 
+def test_an_english_name_can_be_retired_in_korean_text(tmp_path: Path) -> None:
+    assert check(tmp_path, "README.ko.md", "Gateway API를 써요.") == [
+        'README.ko.md:1: write "게이트웨이 API", not "Gateway API" (see docs/glossary.md)'
+    ]
+
+
 def test_an_english_name_is_found_in_any_case_and_number(tmp_path: Path) -> None:
     assert check(tmp_path, "README.md", "Shoppers fill their carts.") == [
         'README.md:1: write "Customer", not "shopper" (see docs/glossary.md)'
@@ -54,6 +61,8 @@ def test_an_english_name_is_found_in_any_case_and_number(tmp_path: Path) -> None
         "정족수(쿼럼)가 필요해요.",
         "Pass `--shopper`.",
         "See [customers](lab.md#shoppers).",
+        "Use the Gateway API.",
+        "게이트웨이 API(Gateway API)를 써요.",
         "디스코스",
         "shopperless",
     ],

@@ -184,7 +184,10 @@ IN_ENGLISH = {
         "Encrypting confidential data at rest",
         "저장 데이터 암호화",
     ),
-    "tasks/administer-cluster/safely-drain-node": ("Safely drain a node", "노드 안전하게 비우기"),
+    "tasks/administer-cluster/safely-drain-node": (
+        "Safely drain a node",
+        "안전하게 노드 드레인하기",
+    ),
     "tasks/debug/debug-cluster": ("Troubleshooting clusters", "클러스터 문제 해결"),
     "tasks/run-application/configure-pdb": (
         "Specifying a disruption budget",

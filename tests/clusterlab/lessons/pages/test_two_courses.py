@@ -16,6 +16,7 @@ from clusterlab.content.alerts.registry import list_alerts
 from clusterlab.content.lessons import courses, registry
 from clusterlab.content.lessons.loader import BASICS, REAL_APPS, SCHOOL
 from clusterlab.content.lessons.parts import PARTS
+from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import home
@@ -67,7 +68,9 @@ def test_a_newcomer_sees_both_courses_and_a_link_to_the_first_job() -> None:
 
     parts = ("Kubernetes basics", "/lesson/project", "Running real applications")
     assert [page.index(each) for each in parts] == sorted(page.index(each) for each in parts)
-    assert page.index(f'href="#{PARTS[0].shop_job}"') < page.index(f'id="{PARTS[0].shop_job}"')
+    job = PARTS[0].shop_job
+    link = f'href="#{job}">{all_tasks()[job].texts["en"].title}<'
+    assert page.index(link) < page.index(f'id="{job}"')
 
 
 def test_the_second_course_follows_the_project(person: Person) -> None:
