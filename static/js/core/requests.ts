@@ -88,8 +88,10 @@ export async function exchange(url: string | URL, options: Options = {}): Promis
     each?.addEventListener("abort", () => controller.abort(), { signal: controller.signal });
   const headers = { ...(!["GET", "HEAD"].includes(method) && { "X-CSRFToken": csrfToken() }), ...options.headers };
   const keepalive = options.outlivesPage && String(body).length < KEEPALIVE_CHARACTERS_MAX;
+  // Daphne rejects a multipart body without parts.
+  const content = body instanceof FormData && body.keys().next().done ? undefined : body;
   try {
-    return await fetch(url, { method, body, headers, cache, redirect, keepalive, signal: controller.signal });
+    return await fetch(url, { method, body: content, headers, cache, redirect, keepalive, signal: controller.signal });
   } catch {
     signal?.throwIfAborted();
     throw failureFor(timeout.aborted ? TIMED_OUT : 0);
