@@ -10,7 +10,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 from django.utils.timesince import timesince
-from django.utils.translation import get_language, gettext
+from django.utils.translation import get_language, gettext, ngettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
@@ -18,7 +18,8 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.tasks import registry
-from clusterlab.content.tasks.schema import BUILD, LEVELS, SCHOOL, SURVIVAL_TITLE, TOPICS, Task
+from clusterlab.content.tasks.level import find_budget
+from clusterlab.content.tasks.schema import BUILD, CPU, LEVELS, SCHOOL, SURVIVAL_TITLE, TOPICS, Task
 from clusterlab.practice import attempts, coursework, history, limits, timing
 from clusterlab.practice.kinds import KINDS, kind_for
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
@@ -39,7 +40,7 @@ def catalog(request: HttpRequest) -> HttpResponse:
     topics = {SURVIVAL: SURVIVAL_TITLE, **TOPICS}
     topic, level = topic if topic in topics else "", level if level in LEVELS else ""
     context: dict[str, Any] = {"running": _list_unfinished(person) if person else []}
-    rows = _rows(history.best_scores(person) if person else {})
+    rows = _rows(person)
     context["suggested"] = _suggest(rows)
     rows = [each for each in rows if level in ("", each["level"])]
     context |= {
@@ -83,13 +84,26 @@ def describe_running(attempt: Attempt) -> dict[str, Any]:
     return {"id": attempt.id, "title": attempt_title(attempt), "minutes": _minutes_left(attempt)}
 
 
-def _rows(best: dict[str, tuple[int, int]]) -> list[dict[str, Any]]:
+def _rows(person: Person | None) -> list[dict[str, Any]]:
     """Return the entries of the task list, easiest first."""
-    tasks = sorted(registry.listed_tasks().values(), key=lambda task: task.definition.survival)
+    listed = registry.listed_tasks()
+    best = history.best_scores(person) if person else {}
+    costs = history.lowest_costs(person, listed) if person else {}
+    tasks = sorted(listed.values(), key=lambda task: task.definition.survival)
     rows = [_row(task, best.get(task.name)) for task in tasks if kind_for(task).is_in_practice]
     for row in rows:
         row["level_label"] = gettext(LEVELS[row["level"]])
+        if row["name"] in costs:
+            row["cost"] = _describe_cost(listed[row["name"]], costs[row["name"]])
     return sorted(rows, key=lambda row: list(LEVELS).index(row["level"]))
+
+
+def _describe_cost(task: Task, cost: int) -> str:
+    """Every win has full marks, so what it cost is the result to beat."""
+    budget = find_budget(task.definition)
+    if budget and budget[1].unit == CPU:
+        return str(gettext("Best: %(cost)sm CPU") % {"cost": cost})
+    return str(ngettext("Best: %(n)s worker", "Best: %(n)s workers", cost) % {"n": cost})
 
 
 def _suggest(rows: list[dict[str, Any]]) -> dict[str, Any]:

@@ -6,10 +6,13 @@ The week's days have their own page, and don't count.
 
 from datetime import datetime, timedelta
 
-from django.db.models import QuerySet
+import msgspec
+from django.db.models import F, QuerySet
 
 from clusterlab.accounts.models import Person
-from clusterlab.content.tasks.schema import TOPICS
+from clusterlab.content.tasks.grader import Grade
+from clusterlab.content.tasks.level import cost_of, find_budget
+from clusterlab.content.tasks.schema import TOPICS, Task
 from clusterlab.content.week.registry import all_days
 from clusterlab.practice import coursework, limits
 from clusterlab.practice.models import GRADED, Attempt, AttemptTask
@@ -39,6 +42,21 @@ def best_scores(person: Person) -> dict[str, tuple[int, int]]:
     return best | {
         name: (most, most) for name, most in _won(person).values_list("name", "max_points")
     }
+
+
+def lowest_costs(person: Person, tasks: dict[str, Task]) -> dict[str, int]:
+    """Return the cost of the cheapest win at each of these tasks that has a budget, by name."""
+    names = [name for name, task in tasks.items() if find_budget(task.definition)]
+    passed = _graded(person).filter(name__in=names, points=F("max_points"))
+    won = _won(person).filter(name__in=names)
+    costs: dict[str, int] = {}
+    for name, grade in (
+        *passed.values_list("name", "result"),
+        *won.values_list("name", "best_win"),
+    ):
+        if (cost := cost_of(tasks[name].definition, msgspec.convert(grade, Grade))) is not None:
+            costs[name] = min(cost, costs.get(name, cost))
+    return costs
 
 
 def last_worked_at(row: AttemptTask) -> datetime:

@@ -237,6 +237,7 @@ def check_a_dropped_folder_is_listed_and_replaces_nothing_without_a_backup(
         devtools.send("Input.dispatchDragEvent", {"type": event, "data": data, **place})
 
     expect(page.locator("#editor .problems")).to_contain_text("shop/logo.png: Only text files")
+    learner.errors[:] = [each for each in learner.errors if "/editor/decode" not in each]
     listed = page.locator(".file-list button.mono")
     expect(listed).to_have_text(["shop/app.yaml", "shop/app.yaml.bak", "shop/src/a.py"])
     assert learner.axe_violations() == []

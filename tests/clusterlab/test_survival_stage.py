@@ -245,7 +245,7 @@ def test_the_cheapest_win_is_saved_while_the_attempt_stays_open():
     learner.act("reset")
 
     page = learner.client.get("/tasks")
-    assert "Best: 4 / 4" in page.text and not page.context["running"]
+    assert "Best: 1000m CPU" in page.text and not page.context["running"]
     assert (
         cost_of(learner.row.task.definition, msgspec.convert(learner.row.best_win, Grade)) == 1000
     )
