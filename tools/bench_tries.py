@@ -14,9 +14,11 @@ from typing import Any
 from tools.bench_exams import PATIENCE_S, READ_SOLUTIONS, Learner, start_background_workers
 from tools.bench_server import Row, run_server
 
-TRIES, EXAMS = 30, 3
+TRIES, EXAMS = 30, 5
 DAYS = ("saturday", "sunday", "monday", "tuesday", "wednesday", "thursday", "friday")
-TRY_POLL_S, GRADE_POLL_S = 1.0, 0.05
+GRADE_POLL_S = 0.05
+TRY_POLL_S, PER_PLACE_S, FAR_BACK_S = 1.0, 0.3, 6.0
+"""The page waits longer the further back its try is (static/js/core/requests.ts)."""
 TASK = "fix-a-service"
 DEAL_SAME_TASK = f"""
 from clusterlab.practice import task_labs
@@ -36,6 +38,7 @@ class Player:
     def __init__(self, house: Any, day: str) -> None:
         from tests.support.server.running import Visitor
 
+        self.place = 0
         self.visitor = Visitor(house.url(""))
         self.url: str = self.visitor.post("/week/start", day=day, shop="known").geturl()
         deadline = time.monotonic() + PATIENCE_S
@@ -48,15 +51,18 @@ class Player:
         headers = {"X-CSRFToken": self.visitor.token, "Content-Type": "application/json"}
         request = urllib.request.Request(f"{self.url}/play", b'{"id": "1", "do": "try"}', headers)
         with self.visitor.opener.open(request) as response:
+            if response.status == 202:
+                self.place = json.load(response)["place"]
             return bool(response.status == 200)
 
     def wait_for_verdict(self) -> float:
         """Return the time at which the try had its verdict."""
         deadline = time.monotonic() + 5 * PATIENCE_S
-        while not self.request_try():
-            assert time.monotonic() < deadline, "a try got no verdict"
-            time.sleep(TRY_POLL_S)
-        return time.monotonic()
+        while time.monotonic() < deadline:
+            time.sleep(max(TRY_POLL_S, min(PER_PLACE_S * (self.place - 1), FAR_BACK_S)))
+            if self.request_try():
+                return time.monotonic()
+        raise AssertionError("a try got no verdict")
 
 
 def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
@@ -72,6 +78,8 @@ def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
         for each in players:
             each.request_try()
         verdicts = [threads.submit(each.wait_for_verdict) for each in players]
+        # By now, every page is polling.
+        time.sleep(FAR_BACK_S)
         behind = statistics.median(map(_time_grade, exams[EXAMS:]))
         assert not all(each.done() for each in verdicts), "the exams waited for every try"
         took = max(each.result() for each in verdicts) - began

@@ -11,7 +11,7 @@ const TIMEOUT_MS = 30_000;
 /** An error that happens three times isn't a passing one, and later input may be waiting. */
 const TRIES_MAX = 3;
 const RETRY_MS = [400, 1_000, 2_000, 4_000];
-const POLL_MS = { first: 100, longest: 1_500 };
+const POLL_MS = { first: 100, longest: 1_500, perPlace: 300, farBack: 6_000 };
 /** Browsers reject keepalive requests of more than 64 KiB. */
 const KEEPALIVE_CHARACTERS_MAX = 16_000;
 /** No connection, a proxy without its server, and a server without its database. */
@@ -144,7 +144,8 @@ async function poll<Result>(url: string, body?: object, onPlace?: OnPlace, signa
     const { status, result } = await requestJson<Result>(url, body, { signal, isRepeatable: true });
     if (status !== ACCEPTED) return result;
     onPlace?.(result.place!);
-    await sleep(waitMs);
+    // A class's polls would otherwise take the CPU from the jobs that they wait for.
+    await sleep(Math.max(waitMs, Math.min(POLL_MS.perPlace * ((result.place ?? 1) - 1), POLL_MS.farBack)));
   }
 }
 
