@@ -31,9 +31,12 @@ test("a page waits for as long as its job is queued, and learns each place", asy
   const responses = [...places.map((place) => Response.json({ place }, { status: 202 })), Response.json({ done: true })];
   const seen = [];
   serve(context, () => responses.shift());
+  const pauses = [];
+  setTimeout.mock.mockImplementation((resume, ms) => pauses.push(ms) && resume());
 
   assert.deepEqual(await waitFor("/result", (place) => seen.push(place)), { done: true });
   assert.deepEqual(seen, places);
+  assert.ok(pauses[0] >= 3 * pauses.at(-1), "it asks less often from far back");
 });
 
 test("a POST has the CSRF token, and is sent once unless it's repeatable", async (context) => {
