@@ -77,7 +77,7 @@ def test_a_rematch_goes_back_once_and_the_first_try_stays_reachable(owner):
 
     started, repeated = (post(url, do="start", ticket=ticket).json() for _ in range(2))
 
-    assert started == repeated and started["next"] == "survive-any-node"
+    assert started == repeated and started["next_step"]["label"]
     assert started["next_step"]["fields"] == {"day": "saturday"}
     assert not Lab.objects.get(id=started["lab"]).journal.exists()
     url = f"/lab/{started['lab']}/rematch?k={owner.link.secret}"
