@@ -3,6 +3,7 @@
 import { computed } from "@preact/signals";
 import { secretOf } from "../../classroom/room.ts";
 import { pageData } from "../../core/lab.ts";
+import { exchange } from "../../core/requests.ts";
 import { startTooltips } from "../../ui/tooltip.ts";
 import { startPage } from "../../workspace/page.tsx";
 import { ConsolePage } from "./console-page.tsx";
@@ -20,7 +21,7 @@ computed(() => secretOf(room.state.lab)).subscribe(
 // An instructor who was signed out gets the sign-in page, and one whose role has changed gets that role's console.
 computed(() => room.connection === "gone" && !room.state.ended).subscribe((isGone) => {
   if (isGone)
-    fetch(location.href, { method: "HEAD" }).then(
+    exchange(location.href, { method: "HEAD" }).then(
       (response) => response.ok && location.replace(response.url),
       () => {},
     );

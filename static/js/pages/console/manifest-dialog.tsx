@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { exchange } from "../../core/requests.ts";
 import { t } from "../../words.js";
 import type { DeskProps } from "./desk.ts";
 import { Dialog, Option } from "./dialog.tsx";
@@ -12,7 +13,7 @@ export function ManifestDialog({ desk }: DeskProps): VNode {
   const [listing, setListing] = useState<Listing>();
   const [hasFailed, setFailed] = useState(false);
   const load = <Body,>(url: string): Promise<Body | undefined> =>
-    fetch(url, { redirect: "error" })
+    exchange(url, { redirect: "error" })
       .then((response) => response.json())
       .catch(() => setFailed(true));
   useEffect(() => {

@@ -2,6 +2,7 @@
 
 import { render } from "preact";
 import { BallotBox, planRound } from "../../core/elections.ts";
+import { exchange } from "../../core/requests.ts";
 import type { RaftMessage, State } from "../../core/rows.ts";
 import { Store } from "../../core/store.ts";
 import { MachinesView } from "../../views/machines-view.tsx";
@@ -50,7 +51,7 @@ export async function showCase(
   { width, height, isProjected, isRunning = false }: Screen,
 ): Promise<HTMLElement> {
   const { at, tables, selection, hasDetails, election, isFlight, shown } = await (
-    await fetch(`/stage/${name}.json`)
+    await exchange(`/stage/${name}.json`)
   ).json();
   const store = new Store("owner");
   if (election) showRequests(store, at, tables, election);

@@ -13,9 +13,7 @@ import type { Replay } from "./replay.ts";
 import type { Mark, MarkedLine } from "./types.ts";
 
 const markLabel = (mark: Mark): string =>
-  ({ clue: t("Clue"), relief: t("Helped"), harm: t("Did harm"), repair: t("Repair") })[
-    mark
-  ];
+  ({ clue: t("Clue"), relief: t("Helped"), harm: t("Did harm"), repair: t("Repair") })[mark];
 
 /** Return the output with its clues marked. */
 function highlight({ output, clues }: MarkedLine): ComponentChildren {

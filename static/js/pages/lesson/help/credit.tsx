@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { exchange } from "../../../core/requests.ts";
 import type { Player } from "../player.ts";
 import { PostButton } from "../recap/post-button.tsx";
 import type { Run } from "../run.ts";
@@ -25,7 +26,7 @@ export function Credit(): ComponentChildren {
   const [notices, setNotices] = useState<Notice[]>([]);
 
   async function load(assigned: DOMStringMap): Promise<void> {
-    const response = await fetch(assigned.url!).catch(() => null);
+    const response = await exchange(assigned.url!).catch(() => null);
     if (!response?.ok) return;
     const credit = await response.json();
     assigned.steps = credit.steps;

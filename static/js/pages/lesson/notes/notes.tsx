@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { exchange } from "../../../core/requests.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { copyText } from "../../../ui/clipboard.ts";
 import { t } from "../../../words.js";
@@ -31,7 +32,7 @@ export function Notes({ player }: { player: Player }): VNode {
     const failed = () =>
       request.signal.aborted ||
       setNotes({ error: t("Your notes didn’t load. Check your connection, and open them again.") });
-    fetch("/notes", { signal: request.signal })
+    exchange("/notes", { signal: request.signal })
       .then((response) => response.json())
       .then(setNotes, failed);
     return () => request.abort();

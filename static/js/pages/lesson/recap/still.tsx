@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { keepDrawn } from "../../../core/draw.ts";
+import { exchange } from "../../../core/requests.ts";
 import { Store } from "../../../core/store.ts";
 import { ViewPicker } from "../../../views/view-picker.tsx";
 import { t } from "../../../words.js";
@@ -38,7 +39,7 @@ function showStill(element: HTMLElement, picture: StillPicture, fills: boolean):
   }
 
   async function load(): Promise<void> {
-    const response = await fetch(picture.url).catch(() => null);
+    const response = await exchange(picture.url).catch(() => null);
     const { at, tables, drawing } = (await response?.json().catch(() => null)) ?? {};
     if (!element.isConnected) return;
     if (tables) {
