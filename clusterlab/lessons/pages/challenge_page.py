@@ -1,5 +1,6 @@
 """What a lesson's page is told about the challenge and the controls at a learner's position."""
 
+from functools import cache, partial
 from itertools import chain
 from typing import Any
 
@@ -15,7 +16,7 @@ from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.hints import order_hints
 from clusterlab.content.tasks.schema import Task
-from clusterlab.disclosure import withheld_from
+from clusterlab.disclosure import Withheld, withheld_from
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge, job_queue
 
@@ -41,13 +42,15 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         return _describe_broken(mistakes)
     text, view = task.texts[language], fill(lesson.structure.view_of(step), task)
     is_requested = attempt.saw_solution or attempt.has_passed
-    reasons = withheld_from(run.person_id, task, lesson)
+    ask = cache(partial(withheld_from, run.person_id, task, lesson))
+    # Pages poll, and only a challenge that is also a task can lose more than its solution.
+    reasons = ask() if step.challenge.task else Withheld()
     protected = reasons.cause
     hints = order_hints(task, language, attempt.grade, bool(protected))
     no_hints = reasons.hints or ("" if hints else protected)
     commands = () if protected else chain(task.definition.solution, *task.definition.also)
     is_offered = is_requested or no_hints or attempt.hints >= len(hints)
-    withheld = reasons.solution if is_offered else ""
+    withheld = ask().solution if is_offered else ""
     shown = keep_symptoms(task, attempt.grade) if protected else attempt.grade
     solution = {
         "text": [*text.solution.text, *text.solution.items],

@@ -51,7 +51,7 @@ export async function showCase(
   { width, height, isProjected, isRunning = false }: Screen,
 ): Promise<HTMLElement> {
   const { at, tables, selection, hasDetails, election, isFlight, shown } = await (
-    await exchange(`/stage/${name}.json`)
+    await exchange(`/stage/${name}.json`, { timeoutMs: 600_000 })
   ).json();
   const store = new Store("owner");
   if (election) showRequests(store, at, tables, election);

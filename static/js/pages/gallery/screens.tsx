@@ -21,10 +21,13 @@ interface Recording {
 
 let player: Player | undefined;
 const isFrozen = signal(false);
+/** The server plays a whole lesson the first time that it's asked for one. */
+const RECORDING_MS = 600_000;
 let loaded: { name: string; recording: Recording } | undefined;
 
 export async function loadLesson(name: string): Promise<Recording> {
-  if (loaded?.name !== name) loaded = { name, recording: await send(`${name}.json`) };
+  if (loaded?.name !== name)
+    loaded = { name, recording: await send(`${name}.json`, undefined, { timeoutMs: RECORDING_MS }) };
   return loaded.recording;
 }
 
