@@ -43,9 +43,6 @@ class OnCall(Protocol):
     def find_opening(self, ids: Iterable[str]) -> Snapshot | None:
         """Return the lab as one of these investigations opened, if any of them has."""
 
-    def list_closed(self, person: Person) -> set[str]:
-        """Return the names of the alerts that graded work has closed to a person."""
-
 
 on_call: OnCall
 """Set when the On call app is ready."""

@@ -63,10 +63,6 @@ class Hooks:
         found = Investigation.objects.filter(pk__in=ids, opening__isnull=False).first()
         return found.opening_snapshot if found else None
 
-    def list_closed(self, person: Person) -> set[str]:
-        """See closed_alerts.py."""
-        return set(closed_alerts.list_closed(person.pk))
-
 
 def _recap(investigation: Investigation, language: str) -> dict[str, Any]:
     text = investigation.case.texts[language]

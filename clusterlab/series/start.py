@@ -41,7 +41,7 @@ def open_step(request: HttpRequest, step: Step, wants_known: bool, query: str = 
     person, token = visitors.get_or_create_person(request)
 
     def find_open(locked: Person) -> Attempt | None:
-        # A simultaneous start may have come first.
+        # A simultaneous request may have started it already.
         found = progress.find_open_row(locked, step, task)
         return found and found.attempt
 

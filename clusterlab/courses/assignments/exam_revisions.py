@@ -1,4 +1,4 @@
-"""Gives all of an exam's students the same revision of a private task, however its author edits it meanwhile."""
+"""Gives all of an exam's students the same revision of a private task, even if its author edits it."""
 
 from clusterlab.authoring import registry
 from clusterlab.content.tasks.schema import Task

@@ -180,13 +180,15 @@ def _protects(assignment: Assignment) -> bool:
 
 def _has_challenge_left(assignment: Assignment, person_id: int, lesson: str) -> bool:
     """Comparing solutions is part of a lesson, so passing its challenge unlocks the solution."""
+    if not (assignment.is_own and lesson in assignment.items):
+        return False
     passed = LessonRecord.objects.filter(
         lesson=lesson,
         student__person=person_id,
         student__course=assignment.course_id,
         passed_at__isnull=False,
     )
-    return assignment.is_own and lesson in assignment.items and not passed.exists()
+    return not passed.exists()
 
 
 def _load_assignments(person_id: int) -> list[Assignment]:

@@ -33,7 +33,7 @@ JUST_NOW = datetime.max.replace(tzinfo=UTC)
 def choose_next_step(
     person: Person | None, language: str, ending: Lesson | None = None
 ) -> NextStep | None:
-    """Return how the learner's latest work goes on. If it's over, the one before it does.
+    """Return the step that continues the learner's latest unfinished work.
 
     ending: a lesson to count as just finished, because its page is written before it ends.
     """
