@@ -138,7 +138,8 @@ def allocate_memory(machine: Machine, owner: str, name: str, program: Behavior) 
     process = machine.processes.get(process_key(owner, name))
     if process is None:
         return False
-    process.memory = max(process.memory, min(program.memory, machine.memory))
+    wanted = program.memory + (process.load_memory or 0)
+    process.memory = max(process.memory, min(wanted, machine.memory))
     return True
 
 

@@ -56,6 +56,7 @@ from simulation.kube.kubelet import (
     component_logs,
     eviction,
     kubelet,
+    load_memory,
     script_events,
     timer_handlers,
 )
@@ -446,6 +447,9 @@ class World(Cluster):
     def check_dependencies(self, pod: Pod, container: str, connect: Connect) -> None:
         self.marks.add(pod.spec.node_name)
         app_events.check_dependencies(self, pod, container, connect)
+
+    def set_load_memory(self, amounts: dict[str, int]) -> None:
+        load_memory.set_load_memory(self, amounts)
 
     def on_traffic_solved(self) -> None:
         impact.update_impact(self)

@@ -54,6 +54,8 @@ class Process(State):
     """Ports that only its own pod can reach."""
     opened_ports: tuple[int, ...] | msgspec.UnsetType = msgspec.UNSET
     """The subset of `ports` that a controller configured."""
+    load_memory: Bytes | msgspec.UnsetType = msgspec.UNSET
+    """The part of `memory` that it uses to serve requests."""
 
 
 class Machine(State):

@@ -165,6 +165,7 @@ class ImageEntry(Mode):
     stop_time: Time | None = None
     cleanup_time: Time | None = None
     memory: Size | None = None
+    memory_per_request: Size | None = None
     idle_millicores: Annotated[int, Meta(ge=1, le=64_000)] = 1
     requests_per_core: Annotated[int, Meta(ge=1, le=1_000_000)] = 200
     ports: tuple[Port, ...] | None = None

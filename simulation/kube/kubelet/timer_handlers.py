@@ -11,6 +11,7 @@ from simulation.kube.kubelet import (
     containers,
     eviction,
     image_pulls,
+    load_memory,
     node_shutdown,
     outages,
     pod_resize,
@@ -204,6 +205,7 @@ HANDLERS: dict[str, Callable[[KubeletCluster, Event], None]] = {
     **active_deadline.HANDLERS,
     **file_source.HANDLERS,
     **eviction.HANDLERS,
+    **load_memory.HANDLERS,
     **pod_resize.HANDLERS,
     **node_shutdown.HANDLERS,
 }

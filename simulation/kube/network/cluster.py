@@ -52,5 +52,8 @@ class NetworkCluster(CoreCluster, Infrastructure, Protocol):
     def on_endpoints_removed(self) -> None:
         """Called when the proxies stop using stale endpoints."""
 
+    def set_load_memory(self, amounts: dict[str, int]) -> None:
+        """Set how many bytes the app in each of these pods uses for requests."""
+
     def on_traffic_solved(self) -> None:
         """Called after the solver has computed the current request rates."""

@@ -8,6 +8,7 @@
   startup_time: 1s
   stop_time: 1500ms
   memory: 64Mi
+  memory_per_request: 1Mi
   server: shop-v1
 
 - {name: shop.local/cart, extends: shop.local/web, tags: *tags, size: 64Mi, startup_time: 2s, memory: 96Mi}

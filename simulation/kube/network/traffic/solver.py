@@ -8,11 +8,11 @@ from msgspec.structs import replace
 
 from simulation.containers import published_ports
 from simulation.kernel.timeline import Event, Phase
-from simulation.kernel.units import SECOND, Duration, MilliCpu
+from simulation.kernel.units import SECOND, Duration
 from simulation.kube.limits import IMMEDIATE_SOLVE_PODS_MAX, OVERLOAD_PASSES_MAX
 from simulation.kube.network import cpu_counters, obstacles, policies, stale_endpoints
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.endpoints import ingress_pods, is_serving, rps_per_core
+from simulation.kube.network.endpoints import ingress_pods, is_serving
 from simulation.kube.network.flows import Rates
 from simulation.kube.network.metrics.server import get_scrape_schedule
 from simulation.kube.network.nginx.logs import log_missing_endpoints
@@ -26,6 +26,7 @@ from simulation.kube.network.traffic import (
     failures,
     load_balancer,
     piles,
+    usage,
 )
 from simulation.kube.network.traffic.call_graph import CallGraph
 from simulation.kube.network.traffic.ingress_flow import (
@@ -118,14 +119,7 @@ def _solve(cluster: NetworkCluster, event: Event) -> None:
     state.queue_delays = {pod: each.delay for pod, each in graph.backlogs.items()} or UNSET
     callers.update_links(cluster, graph)
     piles.update_rates(cluster)
-    load: dict[str, MilliCpu] = {}
-    for pod_rates in (
-        *(sender.rates.pods for sender in cluster.traffic.senders()),
-        graph.call_rates.items(),
-    ):
-        for pod, rate in pod_rates:
-            load[pod] = load.get(pod, 0) + _cpu_of(cluster, pod, rate)
-    state.load = load
+    usage.update_usage(cluster, graph.call_rates)
     cluster.traffic.metered_until = -1
     _update_cpu_counters(cluster)
     overloaded_routes = failures.overloaded_routes(state.routes)
@@ -218,11 +212,6 @@ def _solver_inputs(
     if any(cluster.store.get(Pod, key) is None for key in pods):
         return None
     return SolverInputs(tuple(tables.items()), pods)
-
-
-def _cpu_of(cluster: NetworkCluster, key: str, rate: int) -> MilliCpu:
-    pod = cluster.store.get(Pod, key)
-    return rate // max(rps_per_core(cluster, pod), 1) if isinstance(pod, Pod) else 0
 
 
 def _backend_health(cluster: NetworkCluster) -> dict[str, bool]:
