@@ -2,6 +2,7 @@
 empty: true
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}]
+entryNodes: true
 settings: {records_shutdowns: true, endpoint_removal_delay: 2000}
 load: {shop.local/: 60}
 images:
@@ -16,9 +17,6 @@ images:
     pages:
       /: {title: Booking, body: Welcome to the shop.}
       /ready: {body: ok, is_health_check: true}
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 manifests: |
   apiVersion: apps/v1
   kind: Deployment

@@ -1,12 +1,11 @@
-# The control plane, DNS and the ingress controllers are in a third zone, so that only the apps fail.
+# The control plane is in a third zone, and the entry nodes are in none, so that only the apps fail.
 empty: true
 controlPlane: [{zone: c}]
 workers: [{zone: a}, {zone: a}, {zone: b}, {zone: b}]
+entryNodes: true
 load: {shop.local/: 60}
 placement:
   default/web: [worker-1, worker-2]
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 manifests: |
   apiVersion: apps/v1
   kind: Deployment

@@ -2,11 +2,10 @@
 empty: true
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}]
+entryNodes: true
 load: {shop.local/: 300}
 placement:
   default/web: [worker-1, worker-1, worker-2]
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 manifests: |
   apiVersion: v1
   kind: ConfigMap

@@ -2,10 +2,8 @@
 empty: true
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}]
+entryNodes: true
 load: {helm.shop.local/: 65}
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 files:
   prod.yaml: |
     replicaCount: ___

@@ -6,6 +6,7 @@ covers only what changed since the previous one, and gives the same result as a 
 """
 
 from collections.abc import Callable, Collection
+from itertools import islice
 from typing import Any
 
 from simulation.kernel.reasons import Refused
@@ -16,6 +17,7 @@ from simulation.kube.world import World
 from simulation.lab.commands.files import file_version
 from simulation.lab.lab import Lab
 from simulation.lab.setup import initial_world
+from simulation.machines.machine import WORKER
 from simulation.projection import rows, servers
 from simulation.projection.autoscalers import autoscaler_rows
 from simulation.projection.capacity import disk_rows, scaling_rows
@@ -49,8 +51,8 @@ CAUSE_TABLES = ("door", "harm", "obstacle", "outage", "pile", "problem", "protec
 
 def is_large(world: World) -> bool:
     """Return whether a lab's frames have a tile for each worker instead of all the pods."""
-    workers = len(world.machines) - len(world.control_plane())
-    return workers > DETAILED_WORKERS_MAX and not world.servers()
+    workers = (each for each in world.machines.values() if each.role == WORKER)
+    return any(islice(workers, DETAILED_WORKERS_MAX, None))
 
 
 class FrameFolder:

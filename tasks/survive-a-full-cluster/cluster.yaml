@@ -2,11 +2,8 @@ empty: true
 title: A small shop
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}]
+entryNodes: true
 worker: {cpu: "1"}
-# The workers only run the learner's apps.
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 manifests: |
   apiVersion: v1
   kind: Service

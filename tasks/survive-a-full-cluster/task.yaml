@@ -29,8 +29,8 @@ checks:
   rules:
     throughout: true
     expect: >-
-      objects("Node").size() <= 3
-      && objects("Pod", "app").all(p, !(has(p.spec.nodeName) && p.spec.nodeName.startsWith("cp-"))
+      objects("Node").filter(n, n.metadata.name.startsWith("worker-")).size() <= 2
+      && objects("Pod", "app").all(p, !(has(p.spec.nodeName) && !p.spec.nodeName.startsWith("worker-"))
       && p.spec.containers.all(c, c.image == "shop.local/" + p.metadata.labels.app + ":1.4"
       && c.resources.requests.cpu == "250m" && !(has(c.resources.limits) && has(c.resources.limits.cpu))))
     unchanged:
@@ -38,9 +38,9 @@ checks:
       - service("web").selector
     near:
       node-autoscaler: >-
-        objects("Node").size() != 3
+        objects("Node").filter(n, n.metadata.name.startsWith("worker-")).size() != 2
         && objects("ConfigMap", "", "kube-system").exists(c, c.metadata.name == "cluster-autoscaler")
-      added-node: objects("Node").size() > 3
+      added-node: objects("Node").filter(n, n.metadata.name.startsWith("worker-")).size() > 2
       image: >-
         objects("Pod", "app").exists(p, p.spec.containers.exists(c,
         c.image != "shop.local/" + p.metadata.labels.app + ":1.4"))
@@ -48,7 +48,7 @@ checks:
         objects("Pod", "app").exists(p, !p.spec.containers.all(c, has(c.resources) && has(c.resources.requests)
         && has(c.resources.requests.cpu) && c.resources.requests.cpu == "250m"
         && !(has(c.resources.limits) && has(c.resources.limits.cpu))))
-      control-plane: objects("Pod", "app").exists(p, has(p.spec.nodeName) && p.spec.nodeName.startsWith("cp-"))
+      control-plane: objects("Pod", "app").exists(p, has(p.spec.nodeName) && !p.spec.nodeName.startsWith("worker-"))
       changed: "true"
     values:
       pod: >-

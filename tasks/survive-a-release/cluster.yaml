@@ -2,6 +2,7 @@ empty: true
 title: A small shop
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}]
+entryNodes: true
 images:
   - name: shop.local/checkout
     tags: "1.4"
@@ -12,10 +13,6 @@ images:
     pages:
       /: {title: Checkout, body: Welcome to the shop.}
       /ready: {body: ok, is_health_check: true}
-# The workers only run the learner's apps.
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 manifests: |
   apiVersion: v1
   kind: Service

@@ -2,10 +2,7 @@ empty: true
 title: A small shop
 controlPlane: [{zone: a}, {zone: b}, {zone: c}]
 workers: [{zone: a}, {zone: a}, {zone: a}, {zone: a}, {zone: b}, {zone: c}]
-# The workers only run the learner's apps.
-placement:
-  kube-system/coredns: [cp-1, cp-2]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-2]
+entryNodes: true
 manifests: |
   apiVersion: v1
   kind: Service

@@ -2,10 +2,7 @@ empty: true
 title: A small shop
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}, {zone: a}]
-# The workers only run the learner's apps.
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
+entryNodes: true
 manifests: |
   apiVersion: v1
   kind: Service

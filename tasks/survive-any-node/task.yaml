@@ -50,7 +50,7 @@ checks:
   rules:
     throughout: true
     expect: >-
-      objects("Pod", "app").all(p, !(has(p.spec.nodeName) && p.spec.nodeName.startsWith("cp-"))
+      objects("Pod", "app").all(p, !(has(p.spec.nodeName) && !p.spec.nodeName.startsWith("worker-"))
       && p.spec.containers.all(c, c.image == "shop.local/" + p.metadata.labels.app + ":1.4"
       && c.resources.requests.cpu == "250m" && !(has(c.resources.limits) && has(c.resources.limits.cpu))))
     unchanged:
@@ -60,11 +60,11 @@ checks:
       - objects("Node").map(n, n.metadata.name)
     near:
       node-autoscaler: >-
-        objects("Node").size() != 4
+        objects("Node").filter(n, n.metadata.name.startsWith("worker-")).size() != 3
         && objects("ConfigMap", "", "kube-system").exists(c, c.metadata.name == "cluster-autoscaler")
       added-node: >-
         objects("Node").map(n, n.metadata.name)
-        .filter(n, !(n in ["cp-1", "worker-1", "worker-2", "worker-3"])).size() > 0
+        .filter(n, !(n in ["entry-1", "entry-2", "cp-1", "worker-1", "worker-2", "worker-3"])).size() > 0
       removed-node: >-
         ["cp-1", "worker-1", "worker-2", "worker-3"]
         .filter(name, !(name in objects("Node").map(n, n.metadata.name))).size() > 0
@@ -75,15 +75,15 @@ checks:
         objects("Pod", "app").exists(p, !p.spec.containers.all(c, has(c.resources) && has(c.resources.requests)
         && has(c.resources.requests.cpu) && c.resources.requests.cpu == "250m"
         && !(has(c.resources.limits) && has(c.resources.limits.cpu))))
-      control-plane: objects("Pod", "app").exists(p, has(p.spec.nodeName) && p.spec.nodeName.startsWith("cp-"))
+      control-plane: objects("Pod", "app").exists(p, has(p.spec.nodeName) && !p.spec.nodeName.startsWith("worker-"))
       changed: "true"
     values:
       added: >-
         objects("Node").map(n, n.metadata.name)
-        .filter(n, !(n in ["cp-1", "worker-1", "worker-2", "worker-3"]))[0]
+        .filter(n, !(n in ["entry-1", "entry-2", "cp-1", "worker-1", "worker-2", "worker-3"]))[0]
       remove: >-
         objects("Node").map(n, n.metadata.name)
-        .filter(n, !(n in ["cp-1", "worker-1", "worker-2", "worker-3"]))
+        .filter(n, !(n in ["entry-1", "entry-2", "cp-1", "worker-1", "worker-2", "worker-3"]))
         .map(n, (n.startsWith("cp-") ? "remove-control-plane " : "remove-worker ") + n)[0]
       removed: >-
         ["cp-1", "worker-1", "worker-2", "worker-3"]

@@ -2,11 +2,8 @@ empty: true
 title: A small shop
 controlPlane: [{zone: a}, {zone: b}, {zone: c}]
 workers: [{zone: a}, {zone: b}, {zone: c}]
+entryNodes: true
 worker: {cpu: "4"}
-# The workers only run the learner's apps.
-placement:
-  kube-system/coredns: [cp-1, cp-2]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-2]
 manifests: |
   apiVersion: v1
   kind: Service

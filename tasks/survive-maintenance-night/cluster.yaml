@@ -2,6 +2,7 @@ empty: true
 title: A small shop
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}, {zone: a}]
+entryNodes: true
 images:
   - name: shop.local/search
     tags: "1.4"
@@ -13,10 +14,6 @@ images:
     pages:
       /: {title: Search, body: Welcome to the shop.}
       /ready: {body: ok, is_health_check: true}
-# The workers only run the learner's apps.
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 manifests: |
   apiVersion: v1
   kind: Service

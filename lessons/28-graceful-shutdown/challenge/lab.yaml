@@ -2,6 +2,7 @@
 empty: true
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}]
+entryNodes: true
 settings: {records_shutdowns: true, endpoint_removal_delay: 8000}
 images:
   - name: shop.local/billing
@@ -26,6 +27,3 @@ images:
     pages:
       /: {title: Tickets, body: Welcome to the shop.}
       /ready: {body: ok, is_health_check: true}
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]

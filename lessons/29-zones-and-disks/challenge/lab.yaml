@@ -1,13 +1,12 @@
-# The control plane, DNS and the ingress controllers are in a third zone, so that only the apps fail.
+# The control plane is in a third zone, and the entry nodes are in none, so that only the apps fail.
 empty: true
 controlPlane: [{zone: c}]
 workers: [{zone: a}, {zone: a}, {zone: b}, {zone: b}]
+entryNodes: true
 placement:
   default/web: [worker-2, worker-3]
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
 manifests: |
-  # The shop's image calls cart and pay. They run on the control plane, out of the picture and of every failure.
+  # The shop's image calls cart and pay. They run on an entry node, out of the picture and of every failure.
   apiVersion: v1
   kind: Namespace
   metadata: {name: backend}
@@ -15,7 +14,7 @@ manifests: |
   apiVersion: v1
   kind: Pod
   metadata: {name: cart, namespace: backend, labels: {app: cart}}
-  spec: {nodeName: cp-1, containers: [{name: cart, image: "shop.local/v2/cart:2.0"}]}
+  spec: {nodeName: entry-1, containers: [{name: cart, image: "shop.local/v2/cart:2.0"}]}
   ---
   apiVersion: v1
   kind: Service
@@ -25,7 +24,7 @@ manifests: |
   apiVersion: v1
   kind: Pod
   metadata: {name: pay, namespace: backend, labels: {app: pay}}
-  spec: {nodeName: cp-1, containers: [{name: pay, image: "shop.local/v2/pay:2.0"}]}
+  spec: {nodeName: entry-1, containers: [{name: pay, image: "shop.local/v2/pay:2.0"}]}
   ---
   apiVersion: v1
   kind: Service

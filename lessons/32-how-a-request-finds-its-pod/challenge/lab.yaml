@@ -2,9 +2,7 @@
 empty: true
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}]
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
+entryNodes: true
 images:
   - name: ghcr.io/shop/{app}
     base: alpine

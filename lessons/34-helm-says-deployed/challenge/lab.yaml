@@ -2,6 +2,4 @@
 empty: true
 controlPlane: [{zone: a}]
 workers: [{zone: a}, {zone: a}]
-placement:
-  kube-system/coredns: [cp-1, cp-1]
-  ingress-nginx/ingress-nginx-controller: [cp-1, cp-1]
+entryNodes: true

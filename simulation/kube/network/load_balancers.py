@@ -15,7 +15,7 @@ from simulation.kube.objects.service import Service
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.machines.links import INTERNET
-from simulation.machines.machine import WORKER
+from simulation.machines.machine import CONTROL_PLANE
 
 
 def find_service(cluster: NetworkCluster, address: str) -> Service | None:
@@ -41,10 +41,10 @@ def node_port_of(service: Service, port: int) -> int:
 
 
 def healthy_workers(cluster: NetworkCluster) -> Iterator[str]:
-    """Yield the workers that a load balancer can reach."""
+    """Yield the workers and entry nodes that a load balancer can reach."""
     for name, machine in sorted(cluster.machines.items()):
         if (
-            machine.role == WORKER
+            machine.role != CONTROL_PLANE
             and cluster.is_up(name)
             and cluster.links.can_connect(INTERNET, name)
         ):

@@ -39,7 +39,7 @@ from simulation.kube.system_logs import log_etcd
 from simulation.kube.world import World
 from simulation.kube.world_state import WorldState
 from simulation.kubectl.envoy_gateway_files import render_installation
-from simulation.lab.setup import initial_pods, servers
+from simulation.lab.setup import entry_nodes, initial_pods, servers
 from simulation.lab.setup.bootstrap import storage_classes, system_objects
 from simulation.lab.setup.certificates import make_tls_secret
 from simulation.lab.setup.ingress_nginx import with_standard_installation
@@ -85,7 +85,8 @@ def _create_cluster(world: World, scenario: dict[str, Any], calendar: Calendar) 
     world.quota.update({str(name): int(pods) for name, pods in scenario.get("quota", {}).items()})
     _add_machines(world, scenario)
     _start_etcd(world)
-    objects = _decode_manifests(world, scenario.get("manifests", ""))
+    has_entry_nodes = bool(scenario.get("entryNodes"))
+    objects = _decode_manifests(world, scenario.get("manifests", ""), has_entry_nodes)
     # A scenario can define a built-in namespace, to give it labels.
     own = {
         e.metadata.name: e
@@ -119,9 +120,8 @@ def _create_cluster(world: World, scenario: dict[str, Any], calendar: Calendar) 
             _commit(world, write.object)
     if scenario.get("settled"):
         initial_pods.create_initial_pods(world)
-    world.scheduler.placement = {
-        key: list(nodes) for key, nodes in scenario.get("placement", {}).items()
-    }
+    placement = scenario.get("placement", {}) | (entry_nodes.PLACEMENT if has_entry_nodes else {})
+    world.scheduler.placement = {key: list(nodes) for key, nodes in placement.items()}
     for server in world.api.state.servers.values():
         server.seen_version = world.store.version
     _elect_component_leaders(world)
@@ -141,6 +141,9 @@ def _add_machines(world: World, scenario: dict[str, Any]) -> None:
             world, _machine(f"worker-{number}", WORKER, spec, *addresses_of_worker(number))
         )
         world.workers_made = number
+    if scenario.get("entryNodes"):
+        for machine in entry_nodes.make_machines():
+            connect_machine(world, machine)
 
 
 def _machine(name: str, role: str, spec: dict[str, Any], address: str, pod_cidr: str) -> Machine:
@@ -193,12 +196,14 @@ def _register_node(world: World, machine: Machine, pool: str) -> None:
             _patch_status(world, add_running_pod(world, pod, world.now))
 
 
-def _decode_manifests(world: World, text: str) -> list[AnyObject]:
+def _decode_manifests(world: World, text: str, has_entry_nodes: bool = False) -> list[AnyObject]:
     """Decode a scenario's manifests as the API server would."""
     objects = []
     manifests = list(filter(None, scenario_yaml.load_all(text)))
     if world.settings.load_balancers:
         manifests = list(with_standard_installation(manifests))
+    if has_entry_nodes:
+        manifests = list(map(entry_nodes.pin, manifests))
     for content in manifests:
         meta = content["metadata"]
         if KINDS[content["kind"]].namespaced:

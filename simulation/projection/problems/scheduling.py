@@ -45,7 +45,7 @@ from simulation.projection.problems.problem import (
 from simulation.projection.problems.scan import Scan
 from simulation.projection.problems.tolerations import format_taint
 
-CONTROL_PLANE_TAINT = "node-role.kubernetes.io/control-plane"
+ROLE_TAINTS = "node-role.kubernetes.io/"
 LATE_FILTERS = {
     inter_pod_affinity.ANTI_AFFINITY_MISMATCH.reasons[0]: "anti-affinity",
     "existing pods anti-affinity rules": "anti-affinity",
@@ -133,11 +133,9 @@ def _explain(store: Store, nodes: list[NodeInfo], pod: Pod, message: str) -> Rea
         node for node, blocker in zip(nodes, blockers, strict=True) if blocker is None
     ]
     if not eligible_nodes:
-        # Control plane nodes are meant to repel pods, so they are the last ones to mention.
+        # Control plane and entry nodes are meant to repel pods, so they are the last ones to mention.
         taint_reasons = (each for each in blockers if each is not None)
-        return min(
-            taint_reasons, key=lambda each: CONTROL_PLANE_TAINT in str(each.params), default=None
-        )
+        return min(taint_reasons, key=lambda each: ROLE_TAINTS in str(each.params), default=None)
     for text, key in LATE_FILTERS.items():
         if text in message:
             if key == "volume-elsewhere" and (pinned_reason := _explain_pinned_volume(store, pod)):

@@ -22,7 +22,7 @@ from simulation.kube.objects.service import Service
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.view import View
 from simulation.kube.world import World
-from simulation.machines.machine import CONTROL_PLANE, Machine, processes_of
+from simulation.machines.machine import WORKER, Machine, processes_of
 from simulation.projection.deltas import Row, Rows
 from simulation.projection.rows import owner_of
 from simulation.projection.subjects.parts import truncate_list, user_objects
@@ -35,7 +35,7 @@ def read(world: World) -> Rows:
         each for each in user_services if each.spec.cluster_ip not in ("", HEADLESS)
     )
     keys = [key_of(each) for each in services]
-    workers = (each for each in world.machines.values() if each.role != CONTROL_PLANE)
+    workers = (each for each in world.machines.values() if each.role == WORKER)
     rows = {each.name: _worker_row(world, each, keys) for each in truncate_list(workers)}
     rows |= {key: {"pods": _listed_pods(world, key)} for key in (*keys, DNS_SERVICE)}
     for app, pod, service in truncate_list(_calls(world, services)):

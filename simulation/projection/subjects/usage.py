@@ -15,7 +15,7 @@ from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.rules.pods import qos_class
 from simulation.kube.rules.unstructured import get_map
 from simulation.kube.world import World
-from simulation.machines.machine import CONTROL_PLANE, Machine, resource_usage
+from simulation.machines.machine import WORKER, Machine, resource_usage
 from simulation.projection.deltas import Row, Rows
 from simulation.projection.subjects.parts import truncate_list, user_objects
 
@@ -24,7 +24,7 @@ def read(world: World) -> Rows:
     """Return a row for each pod, worker and quota."""
     pods = user_objects(world.store.list(Pod))
     quotas = user_objects(world.store.list(ResourceQuota))
-    workers = truncate_list(each for each in world.machines.values() if each.role != CONTROL_PLANE)
+    workers = truncate_list(each for each in world.machines.values() if each.role == WORKER)
     return {
         **{f"Pod/{key_of(pod)}": _pod(world, pod) for pod in pods},
         **{f"Node/{worker.name}": _worker(world, worker) for worker in workers},

@@ -39,7 +39,7 @@ export function whatIsFull(state) {
     .filter((pod) => !pod.node && !pod.scheduler && pod.deleting === null && pod.phase === "Pending")
     .sort((a, b) => a.created - b.created);
   const nodes = Object.entries(state.table("node")).filter(([name, node]) =>
-    node.ready === "True" && !node.unschedulable && state.table("machine")[name]?.role !== "control-plane");
+    node.ready === "True" && !node.unschedulable && !["control-plane", "entry"].includes(state.table("machine")[name]?.role));
   if (!first || !nodes.length) return null;
   for (const [what, resource, asked] of [
     ["CPU", "cpu", first.cpu],

@@ -57,7 +57,7 @@ const members = (lab: Tables, state: MachineRow["power"]) =>
 
 function workers(lab: Tables, matches: (machine: MachineRow) => boolean): string[] {
   return Object.entries(lab.table("machine"))
-    .flatMap(([name, machine]) => (machine.role !== "control-plane" && matches(machine) ? name : []))
+    .flatMap(([name, machine]) => (machine.role === "worker" && matches(machine) ? name : []))
     .sort();
 }
 

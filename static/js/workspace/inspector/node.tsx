@@ -34,6 +34,7 @@ export function NodePanel({ kind, id: name }: Target): VNode {
   ];
   const { real, recorded, look } = nodeStatus(store, name);
   const isControlPlane = machine?.role === "control-plane";
+  const isEntry = machine?.role === "entry";
   const hasKubelet = machine?.power === "on" && !machine.stopped?.includes("kubelet");
   const pods = Object.entries(store.table("pod"))
     .filter(([, pod]) => pod.node === name && !pod.system)
@@ -44,8 +45,8 @@ export function NodePanel({ kind, id: name }: Target): VNode {
     <ResourcePanel
       kind={kind}
       id={name}
-      subtitle={isControlPlane ? t("Control plane node") : t("Worker node")}
-      term={isControlPlane ? "control-plane" : "worker"}
+      subtitle={isControlPlane ? t("Control plane node") : isEntry ? t("Entry node") : t("Worker node")}
+      term={isControlPlane ? "control-plane" : isEntry ? "ingress" : "worker"}
       icon={machine && <Power name={name} machine={machine} />}
       status={[real, recorded].map(
         (badge) =>
@@ -75,7 +76,7 @@ export function NodePanel({ kind, id: name }: Target): VNode {
       details={<NodeFacts machine={machine} node={node} />}
     >
       <PodTiles keys={pods} />
-      {!pods.length && !isControlPlane && look === "ok" && !isMany(store) && (
+      {!pods.length && !isControlPlane && !isEntry && look === "ok" && !isMany(store) && (
         <Hint>
           {t("This node is empty. Kubernetes never moves running pods, so only new pods can be scheduled here.")}
         </Hint>
@@ -152,13 +153,15 @@ function Processes({ name, machine }: { name: string; machine: MachineRow }): VN
             />
           );
         })}
-        <ActionButton
-          danger
-          term={removal}
-          label={t("Remove {name} from the cluster", { name })}
-          command={`${removal} ${name}`}
-          body={{ do: removal, node: name }}
-        />
+        {machine.role !== "entry" && (
+          <ActionButton
+            danger
+            term={removal}
+            label={t("Remove {name} from the cluster", { name })}
+            command={`${removal} ${name}`}
+            body={{ do: removal, node: name }}
+          />
+        )}
       </Buttons>
     </Fold>
   );

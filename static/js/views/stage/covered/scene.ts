@@ -71,9 +71,13 @@ export function buildCoveredScene(whole: View & { covered: Covered }): CoveredSc
   const apps = pods.filter(({ system }) => !system);
   const toBlock = believedBlockMaker(view, knows, wiring);
   const blocksOn = (name: string) => apps.filter(({ node }) => node === name).map(toBlock);
-  const machines = [
+  const listed = [
     ...Object.keys(store.table("node")),
     ...Object.keys(whole.store.table("machine")).filter((name) => knows(`Machine/${name}`)),
+  ];
+  const machines = [
+    // The awning stands for the entry nodes.
+    ...listed.filter((name) => !name.startsWith("entry-")),
     ...apps.flatMap(({ node }) => node || []),
   ];
   const rows = [...new Set(machines)].sort(byNumber).map((name) => rowOf(store, knows, name, blocksOn(name)));

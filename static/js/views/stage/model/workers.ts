@@ -49,9 +49,16 @@ export function buildWorkers(
   const { workers, members } = namesOf(store);
   const pods = Object.values(store.table("pod")).sort(byAge);
   const isLarge = isMany(store);
-  const hosts = members.filter((name) => has(view, "hosts") || pods.some((pod) => pod.node === name && !pod.system));
+  const runsApps = (name: string) => pods.some((pod) => pod.node === name && !pod.system);
+  const hosts = members.filter((name) => has(view, "hosts") || runsApps(name));
+  // The awning stands for the entry nodes. One only gets a floor if it would otherwise hide a pod or a fault.
+  const entries = Object.entries(store.table("machine")).flatMap(([name, { role, power }]) =>
+    role === "entry" && (power !== "on" || runsApps(name)) ? name : [],
+  );
   const names =
-    isLarge || has(view, "only") ? workers.filter((name) => machines.includes(name)) : [...hosts, ...workers];
+    isLarge || has(view, "only")
+      ? workers.filter((name) => machines.includes(name))
+      : [...hosts, ...entries, ...workers];
   const shortage = view.explains ? findShortage(store) : undefined;
   const wanted = shortage?.resource === resource ? shortage.pod[resource] : 0;
   const rows = names.map((name) =>

@@ -69,10 +69,10 @@ function pendingSummary({ state, node, nodes, fitting, nominated, scheduler }: A
   return many("The only node rejects this pod:", "All {n} nodes reject this pod:", nodes);
 }
 
-/** The control plane comes last, because it's rarely the thing to fix. */
+/** Control plane and entry nodes come last, because they're rarely the thing to fix. */
 function Rejections({ rejections, visited, fitting }: Answer): VNode {
   const rank = ({ reasons }: Answer["rejections"][number]) =>
-    Number(reasons.some(({ params }) => params.taint?.startsWith("node-role.kubernetes.io/control-plane:")));
+    Number(reasons.some(({ params }) => params.taint?.startsWith("node-role.kubernetes.io/")));
   return (
     <>
       <ul class={styles.rejections}>
