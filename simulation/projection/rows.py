@@ -51,10 +51,18 @@ def machine_row(world: World, machine: Machine, is_detailed: bool = True) -> Row
         "cpu": machine.cpu,
         "memory": machine.memory,
     }
+    if _is_joining(world, machine):
+        row["joining"] = True
     if not is_detailed:
         return row
     used = resource_usage(machine, _load_on(world, machine))
     return {**row, "used_cpu": used.cpu, "used_memory": used.memory}
+
+
+def _is_joining(world: World, machine: Machine) -> bool:
+    """Return whether a new control plane node's components have yet to start for the first time."""
+    server = world.api.state.servers.get(machine.name)
+    return "kube-apiserver" in machine.stopped and (server is None or not server.joined)
 
 
 def _load_on(world: World, machine: Machine) -> dict[str, MilliCpu]:

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { describeAssumption } from "../../static/js/cluster/autoscaling.ts";
 import { countRequests, reviewSetup } from "../../static/js/views/figures/report-model.ts";
 import { metricOf, resultOf, statusOf } from "../../static/js/views/figures/scaling-model.ts";
 
@@ -82,4 +83,9 @@ test("the formula never ends below the minimum", () => {
   const sum = { exact: 4700, replicas: 5 };
   assert.deepEqual(resultOf(sum, 6), { replicas: 6, adjustment: "below minimum" });
   assert.deepEqual(resultOf(sum, 5), { replicas: 5, adjustment: "round up" });
+});
+
+test("a formula that differs from the measured usage says why", () => {
+  assert.equal(describeAssumption({ ...cpu, measured: 121, used: 60, missing: 0, unready: 6 }),
+    "Measured: 121%. 6 pods without metrics count as idle, which makes it 60%.");
 });

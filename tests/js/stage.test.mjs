@@ -571,3 +571,24 @@ test("a taint keeps its key's prefix, so that a key without one looks different"
 
   assert.deepEqual(wordsOf(tags), ["Taint: node.kubernetes.io/out-of-service", "Taint: out-of-service"]);
 });
+
+test("the caption explains an autoscaler's decision, unless an outage ended after it", () => {
+  const params = { autoscaler: "web", new: "2", metric: "memory", used: "64%", goal: "30%" };
+  const story = { 1: { at: NOW - 5_000, subject: "Deployment/default/web", reason: { key: "autoscaler-scales", params } } };
+  const caption = (end) => {
+    const tables = { ...withFacts(lab(SHOP).tables), story, outage: { 1: { start: 2, end, nodes: [], hurt: {}, failed: 9, failing_ms: 1_000 } } };
+    return buildScene({ store: withTables(lab(SHOP), tables), setup: WHOLE_LAB, explains: true }).caption;
+  };
+
+  assert.equal(caption(NOW - 9_000).happened, "The autoscaler has scaled web to 2.");
+  assert.equal(caption(NOW - 9_000).next, "It saw memory at 64%, with a target of 30%.");
+  assert.match(caption(NOW - 1_000).happened, /have recovered/);
+});
+
+test("a control plane node that's joining doesn't look broken", () => {
+  const store = lab(SHOP);
+  store.tables.machine["cp-2"] = { ...store.tables.machine["cp-1"], stopped: ["etcd", "kube-apiserver"], joining: true };
+  const { level, lines } = sceneOf(store).plane.groups[0].members[1];
+
+  assert.deepEqual([level, wordsOf(lines)], ["warn", ["Joining"]]);
+});

@@ -77,6 +77,7 @@ export const CLAIMS = {
   "others-served": ({ routes }) => routes.some(({ served }) => served.length),
   unpreventable: (truth) => controllersOf(truth).some(({ node }) => !truth.machines[node]?.isHeard),
   autoscaled: ({ deployments }, { name, n }) => !deployments[name] || deployments[name][0].endsWith(`/${n}`),
+  "autoscaler-saw": (truth, { metric, used, target }) => Boolean(metric) && used !== target,
   unaffected: isUnharmed,
   "all-served": isUnharmed,
   "apps-unaffected": isUnharmed,

@@ -109,6 +109,7 @@ export function machineFault(store: Tables, name: string): Badge | null {
   if (!machine || machine.power === "off") return { level: "bad", text: t("powered off") };
   if (machine.power === "booting") return { level: "warn", text: t("Booting") };
   if (machine.cut || store.table("lost")[name]?.fault === "cut") return { level: "bad", text: t("network cut") };
+  if (machine.joining && !store.table("lost")[name]) return { level: "warn", text: t("Joining") };
   return machine.stopped?.length
     ? { level: "bad", text: t("{process} stopped", { process: machine.stopped.join(", ") }) }
     : null;

@@ -52,6 +52,8 @@ export interface MachineRow {
   ready_at?: number | null;
   cut: boolean;
   stopped: string[];
+  /** It's a new control plane node, whose `stopped` components haven't had their first start yet. */
+  joining?: boolean;
   cpu: number;
   memory: number;
   used_cpu?: number;

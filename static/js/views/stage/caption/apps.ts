@@ -115,11 +115,12 @@ export function failingPod(store: Tables, pod: PodRow, suggests = false): Report
   };
 }
 
-/** Report a rollout, or a workload that's short of pods. */
-export function change(store: Tables): Report | undefined {
+/** Report a rollout, or a workload that's short of pods. If an autoscaler has just asked for those, that's the news. */
+export function change(store: Tables, scaled?: Report): Report | undefined {
   const rolling = workloads(store).find(({ replicas, updated }) => replicas > updated);
   if (rolling) return rollout(store, rolling);
   const short = workloads(store).find(({ ready, wanted }) => ready < wanted);
+  if (short && scaled?.subject?.key === `${short.ns}/${short.name}`) return scaled;
   const happened = short && [claim("pods-ready", { name: short.name, n: short.ready, all: short.wanted })];
   return happened && { level: "", happened, next: newPods(store, [`${short.ns}/${short.kind}/${short.name}`]) };
 }
@@ -156,16 +157,23 @@ export function finishedRollout(store: Tables, now: number): Report | undefined 
   return { level: "ok", happened: [happened] };
 }
 
-/** It stays news until the next command or failure, too. */
+/** It stays news until the next command or failure, too, or until an outage ends. */
 export function autoscaled(store: Tables, now: number): Report | undefined {
   const latest = Object.values(store.table("story")).findLast(
     ({ reason, action }) => action || reason.params?.autoscaler,
   );
-  const since = Math.max(store.table("settings").lab.opened, now - ROLLOUT_NEWS_MS);
+  const recoveredAt = Object.values(store.table("outage")).at(-1)?.end ?? 0;
+  const since = Math.max(store.table("settings").lab.opened, now - ROLLOUT_NEWS_MS, recoveredAt);
   const row = workloads(store).find(({ kind, ns, name }) => latest?.subject === `${kind}/${ns}/${name}`);
   if (!latest || latest.at <= since || !row || row.wanted !== Number(latest.reason.params.new)) return undefined;
   const subject = { kind: row.kind, key: `${row.ns}/${row.name}` };
-  return { level: "ok", subject, happened: [claim("autoscaled", { name: row.name, n: row.wanted })] };
+  const { metric, used, goal: target } = latest.reason.params;
+  return {
+    level: row.ready < row.wanted ? "" : "ok",
+    subject,
+    happened: [claim("autoscaled", { name: row.name, n: row.wanted })],
+    next: metric ? [claim("autoscaler-saw", { metric, used, target })] : [],
+  };
 }
 
 export function calm(store: Tables, mayAct: boolean): Report {

@@ -36,6 +36,7 @@ export function captionOf(store: Store, options: Options = {}): Caption {
 }
 
 function newsOf(store: Store, { foretells = true, mayAct = false, isLesson = false }: Options): Report {
+  const scaled = isLesson ? undefined : apps.autoscaled(store, store.readAt);
   return (
     plane.lostQuorum(store) ??
     plane.election(store, isElection(store.beat) ? store.beat : undefined) ??
@@ -44,12 +45,12 @@ function newsOf(store: Store, { foretells = true, mayAct = false, isLesson = fal
     (plane.wasLastActedOn(store) ? plane.weakened(store) : undefined) ??
     apps.trouble(store, mayAct && !isLesson) ??
     workers.evictedWorkers(store) ??
-    apps.change(store) ??
+    apps.change(store, scaled) ??
     slowRequests(store) ??
     plane.weakened(store) ??
     (foretells ? apps.finishedRollout(store, store.readAt) : undefined) ??
+    scaled ??
     workers.aftermath(store, store.readAt, isLesson, mayAct && !isLesson) ??
-    (isLesson ? undefined : apps.autoscaled(store, store.readAt)) ??
     apps.calm(store, mayAct)
   );
 }

@@ -168,6 +168,11 @@ const SENTENCES = {
   "old-pods-wait": () => t("An old pod stops only when enough others are ready."),
   "rolled-out": (params: Params) => t("The rollout has finished: every {name} pod runs {version}.", params),
   autoscaled: (params: Name & Count) => t("The autoscaler has scaled {name} to {n}.", params),
+  "autoscaler-saw": ({ metric, ...params }: Record<"metric" | "used" | "target", string>) =>
+    t("It saw {metric} at {used}, with a target of {target}.", {
+      ...params,
+      metric: { cpu: "CPU", memory: t("memory") }[metric] ?? metric,
+    }),
   "running-in": ({ name, n }: Name & Count) =>
     many("{name} is running in {n} pod.", "{name} is running in {n} pods.", n, { name }),
   "pods-ready": ({ name, n, all }: Name & Share) =>

@@ -23,9 +23,9 @@ const holdsLease = (store: Tables, name: string, process: string): boolean =>
   store.table("office")[process]?.lost === false && store.table("office")[process].holder === name;
 
 /** Without a quorum, the scheduler and the controller manager lose their leases and exit. That isn't their node's fault. */
-function faultOf(store: Tables, name: string): Badge | null {
-  const { power, stopped, cut } = store.table("machine")[name];
-  if (power !== "on" || cut || !stopped.length) return nodeStatus(store, name).real;
+export function faultOf(store: Tables, name: string): Badge | null {
+  const { power, stopped, cut, joining } = store.table("machine")[name];
+  if (power !== "on" || cut || joining || !stopped.length) return nodeStatus(store, name).real;
   const words: Record<string, string | undefined> = { "kube-apiserver": t("API server"), ...processWords() };
   const processes = stopped.filter((process) => quorumOf(store).has || !(process in processWords()));
   return processes.length

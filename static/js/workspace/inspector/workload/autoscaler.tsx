@@ -1,6 +1,7 @@
 // The calculation behind a HorizontalPodAutoscaler's latest decision.
 
-import type { VNode } from "preact";
+import { Fragment, type VNode } from "preact";
+import { describeAssumption } from "../../../cluster/autoscaling.ts";
 import type { AutoscalerRow, MetricSum } from "../../../core/rows.ts";
 import { clock, t } from "../../../words.js";
 import { useInspector } from "../context.ts";
@@ -16,7 +17,10 @@ export function Autoscaler({ workload }: { workload: string }): VNode | null {
       {sums
         .filter((sum) => !sum.trouble)
         .map((sum) => (
-          <b key={sum.metric}>{formula(sum)}</b>
+          <Fragment key={sum.metric}>
+            <b>{formula(sum)}</b>
+            {sum.used !== sum.measured && <Hint>{describeAssumption(sum)}</Hint>}
+          </Fragment>
         ))}
       <Hint>
         {decision(row)}{" "}
