@@ -62,9 +62,9 @@ def get_figure(name: str) -> Figure:
 
 
 def parse_row(row: str) -> list[tuple[str, list[str]]]:
-    """Return the name and the arguments of each figure in a row."""
+    """Return the name and the arguments of each figure in a row. Any figure takes `lever`, which only the page reads."""
     words = (part.split() or [""] for part in row.split("|"))
-    return [(name, arguments) for name, *arguments in words]
+    return [(name, [word for word in arguments if word != "lever"]) for name, *arguments in words]
 
 
 def check_row(row: str) -> Iterator[str]:

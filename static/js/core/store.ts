@@ -67,6 +67,8 @@ export class Store {
   @tracked accessor failedBefore: number | undefined = undefined;
 
   @tracked accessor selection: Selection | null = null;
+  /** The thing that the camera has moved in on. */
+  @tracked accessor closeUp: Selection | null = null;
   /** What frames don't carry about the selected object, such as its events. */
   @tracked accessor detail: object | null = null;
   @tracked accessor detailRefused: Reason | null = null;
@@ -158,7 +160,7 @@ export class Store {
 
   /** Subscribe to everything that moves things in the picture. Code that measures the picture needs this. */
   watchPicture(): void {
-    void [this.tables, this.opened.tables, this.opened.isReady, this.selection, this.showSystem];
+    void [this.tables, this.opened.tables, this.opened.isReady, this.selection, this.closeUp, this.showSystem];
   }
 
   get history(): History {
@@ -238,6 +240,14 @@ export class Store {
       this.#verdicts.clear();
     });
     for (const listener of this.selectionListeners) listener();
+  }
+
+  /** Move the camera in on a thing, or back out. Its card would cover it, so nothing stays selected. */
+  openCloseUp(target: Selection | null): void {
+    batch(() => {
+      this.closeUp = target;
+      this.select(null);
+    });
   }
 
   /** Take in a frame from the lab. */

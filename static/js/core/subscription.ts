@@ -25,7 +25,7 @@ export class Subscription {
 
   /** Choose the tables that this page needs. Calling it again with the same ones costs nothing. */
   set(wanted: string[]): void {
-    const tables = [...this.always, ...wanted];
+    const tables = [...new Set([...this.always, ...wanted])];
     if (String(tables) === String(this.#tables)) return;
     this.#tables = tables;
     this.renew();

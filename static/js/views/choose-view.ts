@@ -10,13 +10,14 @@ export function chooseView(
   { store, subscription }: Pick<Lab, "store"> & Partial<Lab>,
   wanted: string,
   listsProblems = false,
+  moreTables: string[] = [],
 ): "nodes" | "apps" | null {
   // Servers without Kubernetes have no workloads.
   const isCluster = !hasServers(store);
   if (isCluster && wanted === "apps") {
-    subscription?.set(["problems", "apps"]);
+    subscription?.set(["problems", "apps", ...moreTables]);
     return store.tables.namespace ? "apps" : null;
   }
-  subscription?.set(isCluster && listsProblems ? ["problems"] : []);
+  subscription?.set([...(isCluster && listsProblems ? ["problems"] : []), ...moreTables]);
   return "nodes";
 }

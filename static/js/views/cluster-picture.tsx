@@ -6,6 +6,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { isRunning, type Lab } from "../core/lab.ts";
 import { Apps } from "./apps/apps.tsx";
 import { chooseView } from "./choose-view.ts";
+import { Camera, opensOnSelection } from "./close-ups/camera.tsx";
 import styles from "./cluster-picture.module.css";
 import { MachinesView } from "./machines-view.tsx";
 import { type PictureActions, type Target, type View, WHOLE_LAB } from "./stage/view.ts";
@@ -40,22 +41,29 @@ export function ClusterPicture(props: Props): VNode {
   const place = useRef<HTMLDivElement>(null);
   const viewport = useSignal<Viewport | null>(null);
   const revealed = useRef<{ sought?: Props["sought"]; layout?: string; subject?: Element | null }>({});
-  const select = props.actions?.select ?? ((kind, key) => store.select(kind, key));
+  const camera = useRef<Camera>(null);
+  const selectOnly = props.actions?.select ?? ((kind, key) => store.select(kind, key));
+  // On a projector, only a pod has a card.
+  const select: PictureActions["select"] = (kind, key = "", byKey) =>
+    kind && !props.stage?.covered && opensOnSelection(store, { kind, key }, !props.isProjected || kind === "Pod")
+      ? store.openCloseUp({ kind, key })
+      : selectOnly(kind, key, byKey);
 
   // The effect below draws and measures the picture, so it has to run when any of these change.
   store.watchPicture();
-  void [viewport.value?.size, store.loaded, store.search, isRunning(store)];
+  void [viewport.value?.size, store.loaded, store.search, isRunning(store), camera.current?.figures.loaded];
 
   useLayoutEffect(() => {
     const port = (viewport.value = new Viewport(place.current!));
     port.element.id = "diagram";
+    camera.current = new Camera(port);
     return () => port.close();
   }, []);
 
   useLayoutEffect(() => {
     const port = viewport.value!;
     if (!store.loaded) return;
-    draw(port, props, select);
+    draw(port, camera.current!, props, select);
     const layout = JSON.stringify([store.selection, port.shown, port.size]);
     const subject = store.selection ? null : port.subject(props.mentioned);
     if (layout !== revealed.current.layout || subject !== revealed.current.subject)
@@ -77,11 +85,15 @@ export function ClusterPicture(props: Props): VNode {
 
 function draw(
   viewport: Viewport,
+  camera: Camera,
   { lab, actions, view, explains = true, isProjected, hidesForecasts, stage }: Props,
   select: PictureActions["select"],
 ): void {
   const { store } = lab;
-  const chosen = chooseView(lab, view, Boolean(actions) || explains);
+  // What withholds the cause withholds the levers too, because their choices would give it away.
+  const access = { actions: { select }, explains, hasLevers: Boolean(actions) && explains };
+  if (!stage?.covered && camera.draw(lab, access)) return;
+  const chosen = chooseView(lab, view, Boolean(actions) || explains, camera.prepare(store));
   const { size } = viewport;
   const shared = {
     store,

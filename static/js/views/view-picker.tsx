@@ -3,6 +3,7 @@
 import { isRunning, type Lab, type Store } from "../core/lab.ts";
 import { Apps } from "./apps/apps.tsx";
 import { chooseView } from "./choose-view.ts";
+import { Camera } from "./close-ups/camera.tsx";
 import { Figures, hasPageBeside, splitFigures } from "./figures/figures.tsx";
 import type { FigureView } from "./figures/kit/view.ts";
 import { FontFitter, type FontRange } from "./font-fitter.ts";
@@ -34,11 +35,15 @@ export interface Choice extends Picture {
   explains: boolean;
   light: string[];
   actions?: LessonActions | null;
+  hasLevers?: boolean;
+  /** A class's screens show the close-up that the instructor opened. */
+  isFollowing?: boolean;
 }
 
 export class ViewPicker {
   readonly viewport: Viewport;
   readonly figures: Figures;
+  readonly #camera: Camera;
   readonly #fitter = new FontFitter();
   /** The height that the figures above and below the stage take. */
   #asidesHeight = 0;
@@ -49,6 +54,7 @@ export class ViewPicker {
   ) {
     this.viewport = new Viewport(place);
     this.figures = new Figures();
+    this.#camera = new Camera(this.viewport, this.figures);
   }
 
   /** Subscribe a component that draws in a layout effect to the picture's size and the figures' code. */
@@ -63,7 +69,7 @@ export class ViewPicker {
     { spare, ...more }: Partial<MachinesProps> & { spare?: string } = {},
   ): void {
     const { store } = lab;
-    const { figures = [], explains, light, actions = null } = choice;
+    const { figures = [], explains, light, actions = null, hasLevers, isFollowing } = choice;
     const live = "subscription" in lab ? lab : null;
     const stageWith = (setup: Setup): MachinesProps => ({
       store,
@@ -76,13 +82,16 @@ export class ViewPicker {
       ...more,
     });
     store.watchPicture();
+    const { isRunning: isMoving } = more;
+    if (this.#camera.draw(lab, { actions, explains, light, hasLevers, isFollowing, isRunning: isMoving })) return;
+    const closeUpTables = this.#camera.prepare(store);
     if (figures.length) {
       const { above, stage, below } = splitFigures(figures);
       const setup = setupOfFigures(stage);
       live?.subscription.set(
         store.settings.kind === "servers"
           ? []
-          : ["problems", "apps", ...topicsOf(setup), ...this.figures.topics(figures)],
+          : ["problems", "apps", ...topicsOf(setup), ...this.figures.topics(figures), ...closeUpTables],
       );
       const view = {
         store,
@@ -93,6 +102,8 @@ export class ViewPicker {
         actions,
         explains,
         light,
+        hasLevers,
+        isRunning: isMoving,
       };
       const isLoaded = this.figures.load(figures);
       this.place.ariaBusy = String(!isLoaded);
@@ -101,7 +112,7 @@ export class ViewPicker {
       else if (isLoaded) this.#drawFigures(view, figures);
       return;
     }
-    const view = chooseView(lab as Lab, choice.view, Boolean(actions) || explains);
+    const view = chooseView(lab as Lab, choice.view, Boolean(actions) || explains, closeUpTables);
     if (view === "nodes") this.#drawStage(stageWith(setupOfParts(choice.shows, choice.names, spare)));
     else if (view)
       this.viewport.show(
@@ -114,6 +125,10 @@ export class ViewPicker {
   #drawFigures(view: FigureView, rows: string[]): void {
     const isWide = this.viewport.size.width >= FIGURES_EM.shared * this.figuresFont.min;
     const isBeside = isWide && hasPageBeside(rows);
+    if (this.figures.hasCloseUp(rows)) {
+      for (const name of ["font-size", "--font"]) this.viewport.element.style.removeProperty(name);
+      return this.viewport.show(rows.join("\n"), this.figures.draw(view, rows, isBeside));
+    }
     const widthEm = FIGURES_EM[isBeside ? "shared" : isWide ? "wide" : "narrow"];
     const fit = (frame: HTMLElement | null) => void (frame && this.#fit(() => frame.offsetHeight, rows, widthEm));
     this.viewport.show(rows.join("\n"), <div ref={fit}>{this.figures.draw(view, rows, isBeside)}</div>);

@@ -14,12 +14,25 @@ const FLIGHT_MS = 650;
 /** More pods than this can't be followed by eye, and would make a phone stutter. */
 const FLIGHTS_MAX = 120;
 
+const ZOOM_MS = 380;
+/** The shop grows this much while the camera moves in. */
+const ZOOM = 3;
+const EASING = "cubic-bezier(.5, 0, .2, 1)";
+export const CLOSE_UP = "close-up";
+
+type Target = { kind: string; key: string };
+
 export class Viewport {
   readonly element = document.createElement("div");
   /** "nodes", "apps", or a description of some figures. Empty until something is drawn. */
   shown = "";
   @tracked accessor size = { width: 0, height: 0 };
   #observer: ResizeObserver;
+  readonly #closing = new AbortController();
+  /** Ends the listeners that belong to this picture. */
+  readonly closing = this.#closing.signal;
+  /** What the close-up shows. */
+  #opened?: Target;
 
   /** Fill `place`, which must be positioned. */
   constructor(place: HTMLElement) {
@@ -36,12 +49,18 @@ export class Viewport {
 
   close(): void {
     this.#observer.disconnect();
+    this.#closing.abort();
     render(null, this.element);
   }
 
-  show(view: string, content: ComponentChild): void {
+  /** A close-up names the thing that it has `opened`. */
+  show(view: string, content: ComponentChild, opened?: Target): void {
     const { element } = this;
     const departures = view === this.shown ? null : this.#podBoxes();
+    const [left, before] = [this.#opened, element.firstElementChild];
+    const origin = departures && opened && this.#centerOf(opened);
+    const hasFocus = element.contains(document.activeElement);
+    this.#opened = opened;
     this.shown = view;
     element.classList.toggle("apps-place", view !== "nodes");
     element.parentElement?.classList.toggle("shows-apps", view !== "nodes");
@@ -52,7 +71,13 @@ export class Viewport {
     else element.tabIndex = 0;
     if (!departures) return;
     element.scrollTo(0, 0);
-    if (!prefersReducedMotion()) this.#fly(departures);
+    const isAdrift = hasFocus || document.activeElement === document.body;
+    const next = opened ? element.querySelector("[data-back]") : left && this.find(left)[0];
+    if (isAdrift && (opened || left)) (next as HTMLElement | null)?.focus({ preventScroll: true });
+    if (prefersReducedMotion()) return;
+    if (origin) this.#zoomIn(origin, before);
+    else if (left) this.#zoomOut(this.#centerOf(left));
+    else this.#fly(departures);
   }
 
   /** Wait until everything that's gliding has arrived. */
@@ -64,7 +89,7 @@ export class Viewport {
   }
 
   /** Return the elements that show an object. */
-  find({ kind, key }: { kind: string; key: string }): Element[] {
+  find({ kind, key }: Target): Element[] {
     return [...this.element.querySelectorAll(`[data-kind="${CSS.escape(kind)}"][data-key="${CSS.escape(key)}"]`)];
   }
 
@@ -96,6 +121,42 @@ export class Viewport {
     if (width !== this.size.width || height !== this.size.height) this.size = { width, height };
   }
 
+  /** Return where a thing is in the box, as a transform's origin. */
+  #centerOf(target: Target): string {
+    const [box, room] = [this.find(target)[0] ?? this.element, this.element].map((each) =>
+      each.getBoundingClientRect(),
+    );
+    const share = (start: "x" | "y", size: "width" | "height") =>
+      (100 * (box[start] + box[size] / 2 - room[start])) / room[size];
+    return `${share("x", "width")}% ${share("y", "height")}%`;
+  }
+
+  /** The close-up grows out of its thing, while a copy of the shop grows past the camera and fades. */
+  #zoomIn(transformOrigin: string, shop: Element | null): void {
+    const timing = { duration: ZOOM_MS, easing: EASING };
+    this.element.firstElementChild?.animate(
+      { scale: [1 / ZOOM, 1], opacity: [0, 1], transformOrigin: [transformOrigin, transformOrigin] },
+      timing,
+    );
+    if (!shop || shop.isConnected) return;
+    const ghost = Object.assign(document.createElement("div"), { className: "camera-ghost", inert: true });
+    for (const each of [shop, ...shop.querySelectorAll("[id], [data-key], [data-announce]")])
+      for (const name of ["id", "data-key", "data-announce"]) each.removeAttribute(name);
+    ghost.append(shop);
+    this.element.after(ghost);
+    shop
+      .animate({ scale: [1, ZOOM], opacity: [1, 0], transformOrigin: [transformOrigin, transformOrigin] }, timing)
+      .finished.finally(() => ghost.remove())
+      .catch(() => {});
+  }
+
+  #zoomOut(transformOrigin: string): void {
+    this.element.firstElementChild?.animate(
+      { scale: [ZOOM, 1], opacity: [0, 1], transformOrigin: [transformOrigin, transformOrigin] },
+      { duration: ZOOM_MS, easing: EASING },
+    );
+  }
+
   #podBoxes() {
     const pods = [...this.element.querySelectorAll<HTMLElement>("[data-kind=Pod]")].slice(0, FLIGHTS_MAX);
     return new Map(pods.map((pod) => [pod.dataset.key, { pod, box: pod.getBoundingClientRect() }]));
@@ -108,10 +169,7 @@ export class Viewport {
       // A class's projector is scaled.
       const scale = box.width / pod.offsetWidth;
       const start = `${(from.left - box.left) / scale}px ${(from.top - box.top) / scale}px`;
-      pod.animate(
-        { translate: [start, "0px 0px"], zIndex: [2, 2] },
-        { duration: FLIGHT_MS, easing: "cubic-bezier(.5, 0, .2, 1)" },
-      );
+      pod.animate({ translate: [start, "0px 0px"], zIndex: [2, 2] }, { duration: FLIGHT_MS, easing: EASING });
     }
   }
 }

@@ -7,6 +7,7 @@ export interface Figure {
   default: FunctionComponent<FigureProps>;
   /** The optional tables that it reads. */
   topics?: string[];
+  isCloseUp?: boolean;
 }
 
 export const CATALOG: Record<string, () => Promise<Figure>> = {

@@ -71,22 +71,42 @@ export class Figures {
     ];
   }
 
+  /** Return whether some rows have a close-up, which takes all the room that the other figures leave. */
+  hasCloseUp(rows: string[]): boolean {
+    return parse(rows)
+      .flat()
+      .some(([name]) => this.loaded.get(name)?.isCloseUp);
+  }
+
   draw(view: FigureView, rows: string[], isBeside = false): VNode {
+    // A copy would read the clock, and redraw at each tick.
+    const withLevers: FigureView = Object.create(view, { hasLevers: { value: true } });
     return (
-      <ViewContext.Provider key="figures" value={view}>
-        <div class={styles.figures} data-figures data-beside={isBeside || undefined}>
-          {parse(rows)
-            .flat()
-            .map(([name, ...words], i) => {
-              const Drawing = this.loaded.get(name)?.default;
-              return (
-                <div key={`${name} ${i}`} class={styles.figure} data-figure={name}>
-                  {Drawing && <Drawing words={words} />}
-                </div>
-              );
-            })}
-        </div>
-      </ViewContext.Provider>
+      <div
+        key="figures"
+        class={styles.figures}
+        data-figures
+        data-beside={isBeside || undefined}
+        data-filling={this.hasCloseUp(rows) || undefined}
+      >
+        {parse(rows)
+          .flat()
+          .map(([name, ...words], i) => {
+            const Drawing = this.loaded.get(name)?.default;
+            return (
+              <div
+                key={`${name} ${i}`}
+                class={styles.figure}
+                data-figure={name}
+                data-filling={this.loaded.get(name)?.isCloseUp}
+              >
+                <ViewContext.Provider value={words.includes("lever") ? withLevers : view}>
+                  {Drawing && <Drawing words={words.filter((word) => word !== "lever")} />}
+                </ViewContext.Provider>
+              </div>
+            );
+          })}
+      </div>
     );
   }
 }

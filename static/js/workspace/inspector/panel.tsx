@@ -2,7 +2,8 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { explained } from "../../cluster/terms.tsx";
-import { IconButton } from "../../ui/button.tsx";
+import { Button, IconButton } from "../../ui/button.tsx";
+import { closeUpOf } from "../../views/close-ups/subjects.ts";
 import { t } from "../../words.js";
 import { Buttons } from "./buttons.tsx";
 import { useInspector } from "./context.ts";
@@ -41,11 +42,12 @@ export function Panel({
   details,
 }: PanelProps): VNode {
   const {
+    store,
     actions: { select },
     extra,
   } = useInspector();
   return (
-    <section class={styles.panel} aria-label={t("Inspector")}>
+    <section class={styles.panel} aria-label={t("Inspector: {name}", { name: [subtitle, title].join(" ").trim() })}>
       <IconButton class={styles.close} icon="close" label={t("Close")} data-close onClick={() => select(null)} />
       <header>
         {icon}
@@ -61,6 +63,11 @@ export function Panel({
         {progress}
         {cause}
       </div>
+      {closeUpOf(store, store.selection) && (
+        <Button look="filled" data-zoom onClick={() => store.openCloseUp(store.selection)}>
+          {t("Look inside")}
+        </Button>
+      )}
       {facts}
       <Buttons>{actions}</Buttons>
       {extra}

@@ -88,7 +88,14 @@ export class LessonPicture {
     this.place.dataset.light = light.join(" ");
     this.#views.draw(
       lab,
-      { ...run.step, ...challengePicture(player), explains, light, actions: mayAct ? actions : null },
+      {
+        ...run.step,
+        ...challengePicture(player),
+        explains,
+        light,
+        actions: mayAct ? actions : null,
+        hasLevers: player.free,
+      },
       {
         id: "scene",
         hasCaption: false,

@@ -44,7 +44,7 @@ export function Diagram({ wires, turns, class: extra, children }: Props): VNode 
 }
 
 /** Offsets ignore transforms, so neither a pod in flight nor a scaled projector moves a wire. */
-function edgesOf(root: HTMLElement, end: string): Edges | null {
+export function edgesOf(root: HTMLElement, end: string): Edges | null {
   const element = root.querySelector<HTMLElement>(`[data-end="${CSS.escape(end)}"]`);
   if (!element?.offsetParent) return null;
   let [x, y] = [0, 0];

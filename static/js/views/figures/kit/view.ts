@@ -23,6 +23,12 @@ export interface FigureView {
   explains: boolean;
   /** The names to highlight. */
   light: string[];
+  /** Whether a close-up may change the lab. In a lesson, the figure's `lever` argument allows that. */
+  hasLevers?: boolean;
+  /** Whether time is passing on screen, if the store can't tell. */
+  isRunning?: boolean;
+  /** Leads from a close-up back to the shop. */
+  close?(): void;
 }
 
 export interface FigureProps {

@@ -1,0 +1,86 @@
+// A close-up's control. Each choice runs a real command, and the lever shows that line.
+
+import type { VNode } from "preact";
+import { useId, useState } from "preact/hooks";
+import { outcomeText } from "../../../cluster/action.ts";
+import type { Lab } from "../../../core/lab.ts";
+import { say } from "../../../ui/notice.ts";
+import { because } from "../../../words.js";
+import { useView } from "../../figures/kit/view.ts";
+import styles from "./lever.module.css";
+
+export interface Choice {
+  label: string;
+  /** What someone would type instead. It can be several commands, one on each line. */
+  line: string;
+  /** Whether the lab is in this state now. */
+  isOn?: boolean;
+}
+
+/** Run a line as the terminal would. `place` is where on the page its outcome appears. */
+export async function runLine(lab: Lab, text: string, place: string): Promise<void> {
+  for (const line of text.split("\n")) {
+    const { orders, argv } = await lab.ask<{ orders?: { do: string }[]; argv?: string[] }>({ ask: "line", line });
+    // A line that the terminal can't read goes to a shell, which says what's wrong with it.
+    const command = { do: "kubectl", argv: argv ?? ["sh", "-c", line] };
+    for (const order of orders ?? [command]) await lab.press(order, place);
+  }
+}
+
+interface Props {
+  label: string;
+  choices: Choice[];
+  /** The choices are things to do, like buttons, and not states. */
+  isMomentary?: boolean;
+}
+
+/** A picture without levers, such as an exam's or a view-only link's, draws nothing here. */
+export function Lever({ label, choices, isMomentary }: Props): VNode | null {
+  const { lab, store, hasLevers } = useView();
+  const name = useId();
+  const [pulled, setPulled] = useState<Choice & { isPending: boolean }>();
+  if (!lab || !hasLevers || !store.mayCommand || store.isTerminalOnly || !choices.length) return null;
+  const place = `lever ${label}`;
+  const asked = store.askedAt(place);
+  const problem = asked && outcomeText(asked);
+  const pull = async (choice: Choice) => {
+    setPulled({ ...choice, isPending: true });
+    await runLine(lab, choice.line, place).catch(({ reason, message }) => say(reason ? because(reason) : message));
+    setPulled((last) => (last?.line === choice.line ? { ...last, isPending: false } : last));
+  };
+  return (
+    <div class={styles.lever} data-lever={label}>
+      <div role={isMomentary ? "group" : "radiogroup"} aria-labelledby={name}>
+        <b id={name}>{label}</b>
+        <div class={styles.choices}>
+          {choices.map((choice) =>
+            isMomentary ? (
+              <button key={choice.label} type="button" onClick={() => pull(choice)}>
+                {choice.label}
+              </button>
+            ) : (
+              <label key={choice.label}>
+                <input
+                  type="radio"
+                  name={name}
+                  checked={pulled?.isPending ? pulled.label === choice.label : Boolean(choice.isOn)}
+                  onChange={() => pull(choice)}
+                />
+                {choice.label}
+              </label>
+            ),
+          )}
+        </div>
+      </div>
+      {problem ? (
+        <p data-announce data-level="bad">
+          {problem}
+        </p>
+      ) : (
+        <code title={pulled?.line} data-line>
+          {pulled?.line.replaceAll("\n", "; ")}
+        </code>
+      )}
+    </div>
+  );
+}

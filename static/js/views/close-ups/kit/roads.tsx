@@ -1,0 +1,122 @@
+// Roads between a close-up's things, with the shop's customers walking on them. CSS places the things.
+
+import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { classes } from "../../../cluster/box.tsx";
+import { isRunning } from "../../../core/lab.ts";
+import { edgesOf } from "../../figures/kit/diagram.tsx";
+import { useView } from "../../figures/kit/view.ts";
+import type { Stream } from "../../stage/motion/painter.ts";
+import { figuresPerSecond } from "../../stage/motion/streams.ts";
+import { Travelers } from "../../stage/motion/travelers.tsx";
+import { pathOf, type Point, rounded } from "../../stage/wires.ts";
+import styles from "./art.module.css";
+
+/** The name of a stop at the drawing's left edge, level with the next stop. */
+export const STREET = "street";
+const CUSTOMER_EM = { wide: 2.7, narrow: 1.9 };
+const NARROW_EM = 40;
+/** Customers are larger here than in the whole shop, so fewer of them fill a road. */
+const CROWD = 0.55;
+
+export interface Road {
+  /** The `data-end` of each thing that it passes, at that thing's bottom center. It goes up or down first, then across. */
+  stops: string[];
+  /** A token, such as `var(--app-1)`. Customers wear it too. */
+  color: string;
+  /** Requests per second. A road without any is empty. */
+  rate?: number;
+  /** Customers fail at its end. */
+  fails?: boolean;
+  /** Dotted, because nobody is sent this way. */
+  isClosed?: boolean;
+}
+
+interface Places {
+  fontPx: number;
+  width: number;
+  points: Record<string, Point | undefined>;
+}
+
+function cornersOf({ stops }: Road, { points }: Places): Point[] {
+  const known = stops.map((stop, i) => (stop === STREET ? points[stops[i + 1]]?.with(0, 0) : points[stop]) as Point);
+  if (!known.every(Boolean)) return [];
+  return rounded(known.flatMap((point, i): Point[] => (i ? [[known[i - 1][0], point[1]], point] : [point])));
+}
+
+export function Roads(props: { roads: Road[]; class?: string; children: ComponentChildren }): VNode {
+  return (
+    <div class={classes(styles.roads, props.class)}>
+      {props.children}
+      <Traffic roads={props.roads} />
+    </div>
+  );
+}
+
+function Traffic({ roads }: { roads: Road[] }): VNode {
+  const view = useView();
+  const layer = useRef<HTMLDivElement>(null);
+  const [places, setPlaces] = useState<Places>({ fontPx: 0, width: 0, points: {} });
+  useLayoutEffect(() => {
+    const root = layer.current!.parentElement!;
+    // An observer first reports after the page's own layout, so measuring never forces another.
+    const observer = new ResizeObserver(() => {
+      const fontPx = parseFloat(getComputedStyle(root).fontSize);
+      const points: Places["points"] = {};
+      for (const stop of roads.flatMap(({ stops }) => stops)) {
+        const edges = edgesOf(root, stop);
+        if (edges) points[stop] = [(edges.x[0] + edges.x[1]) / 2 / fontPx, edges.y[1] / fontPx];
+      }
+      const measured = { fontPx, width: root.offsetWidth / fontPx, points };
+      setPlaces((old) => (JSON.stringify(old) === JSON.stringify(measured) ? old : measured));
+    });
+    for (const element of [root, ...root.querySelectorAll("[data-end]")]) observer.observe(element);
+    return () => observer.disconnect();
+  }, [roads]);
+
+  const drawn = roads.map((road) => ({ ...road, points: cornersOf(road, places) })).filter(({ points }) => points[1]);
+  const total = drawn.reduce((sum, { rate = 0 }) => sum + rate, 0);
+  const streams = drawn.flatMap(({ stops, rate, color, fails, points }): Stream[] =>
+    rate
+      ? [
+          {
+            key: `${stops} ${fails}`,
+            perSecond: (CROWD * figuresPerSecond(total, false) * rate) / total,
+            legs: [{ points, color, mood: "calm" }],
+            ending: fails ? "failed" : "served",
+            isRequest: true,
+          },
+        ]
+      : [],
+  );
+  return (
+    <div ref={layer} class={styles.traffic} aria-hidden="true">
+      <svg viewBox="0 0 1 1">
+        {drawn
+          .toSorted((a, b) => Number(!a.isClosed) - Number(!b.isClosed))
+          .map(({ stops, color, points, isClosed }, i) => (
+            <path
+              key={i}
+              d={pathOf(points)}
+              style={{ stroke: color }}
+              data-road={stops.at(-1)}
+              data-closed={isClosed || undefined}
+            />
+          ))}
+      </svg>
+      {streams.length > 0 && (
+        <Travelers
+          streams={streams}
+          customerEm={CUSTOMER_EM[places.width < NARROW_EM ? "narrow" : "wide"]}
+          fontPx={places.fontPx}
+          isRunning={view.isRunning ?? isRunning(view.store)}
+        />
+      )}
+    </div>
+  );
+}
+
+/** A place that roads pass through, where there's no thing. */
+export const Stop = ({ end, class: extra }: { end: string; class?: string }): VNode => (
+  <i class={classes(styles.stop, extra)} data-end={end} />
+);
