@@ -163,8 +163,7 @@ def test_a_phones_editor_scrolls_to_the_field_that_the_feedback_names(visit):
     player = CoursePlayer(visit(**SMALL_PHONE), "the-way-in-from-outside", at="own")
     page = player.page
     assert "own/do" in player.positions()
-    page.get_by_role("button", name="Edit the file").tap()
-    page.get_by_role("tab", name="Editor").tap()
+    page.get_by_role("button", name="Type it").tap()
     editor = page.locator("#editor .cm-content")
     expect(editor).to_contain_text("host: raffle.local")
     text = "\n".join(editor.locator(".cm-line").all_text_contents())

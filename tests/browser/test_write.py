@@ -82,21 +82,16 @@ def test_each_of_a_challenges_files_is_a_tab_that_keeps_its_edits(visit: Visit) 
     expect(page.locator("#picture")).to_have_css("width", "360px")
 
 
-def test_a_phone_builds_a_path_with_one_tap_for_each_value(visit: Visit) -> None:
+def test_a_phones_lever_applies_each_choice_and_keeps_the_picture(visit: Visit) -> None:
     learner = Learner(visit(**PHONE), "the-way-in-from-outside", at="second/do")
     page = learner.page
-    page.get_by_role("button", name="Edit the file").tap()
-    expect(page.get_by_role("list", name="Ports and labels")).to_contain_text("pay :80")
-    expect(page.locator("[data-build]")).to_be_disabled()
+    expect(page.get_by_role("list", name="paths.yaml")).to_contain_text("- path: ___")
     assert learner.visitor.axe_violations() == []
 
     tap(page, "/pay", "Prefix", "pay", "8080")
-    page.locator("[data-build]").tap()
-    expect(page.locator("#place")).to_be_visible()
-    page.get_by_role("button", name="Edit the file").tap()
-    page.get_by_role("button", name="number: 8080").tap()
+    expect(page.locator("#coach")).to_be_in_viewport()
+    assert page.locator("#place").bounding_box()["height"] >= 250
     tap(page, "80")
-    page.locator("[data-build]").tap()
 
     expect(learner.column).to_have_attribute("data-at", "second/after")
 
@@ -106,10 +101,8 @@ def test_a_solved_task_shows_its_result_without_the_builder_or_the_instruction(
 ) -> None:
     learner = Learner(visit(**PHONE), "grant-permissions", at="own-role/do")
     page = learner.page
-    page.get_by_role("button", name="Edit the file").tap()
 
     tap(page, "default", "[apps]", "[deployments]", "[get, list]")
-    page.locator("[data-build]").tap()
 
     expect(learner.column.locator("[data-reading]")).to_be_visible()
     expect(page.locator("#place")).to_be_visible()
@@ -125,7 +118,8 @@ def test_a_challenges_builder_shows_the_goals_and_runs_its_command_first(visit: 
     tap(page, "kubectl", "create", "configmap")
     builder.get_by_role("button", name="Remove create").tap()
     tap(page, "get")
-    expect(page.locator("#goals")).to_be_in_viewport(ratio=0.99)
+    expect(page.locator("#goals")).to_be_in_viewport()
+    expect(page.locator("#place")).to_be_visible()
     test = page.get_by_role("button", name="Test my solution")
     expect(test).to_have_count(0)
 

@@ -43,8 +43,7 @@ def test_a_phone_keeps_the_file_open_while_the_text_explains_its_keys(visit: Vis
     visitor = visit(width=390, height=664, has_touch=True, is_mobile=True)
     learner = Learner(visitor, "you-only-say-how-many", at="list/do")
     page = learner.page
-    page.get_by_role("button", name="Edit the file").tap()
-    page.get_by_role("tab", name="Editor").tap()
+    page.get_by_role("button", name="Type it").tap()
 
     fill_gap(page, "- {name: search, image: shop.local/search:1.0}")
     page.locator("[data-apply]").click()

@@ -25,16 +25,18 @@ for (const [quoted, tool] of [["replicas", "editor"], ["web", ""]]) {
   });
 }
 
-test("a phone's builder leads on to the next file, and closes after the last", async (context) => {
+test("a phone's lever sends a file once it has no empty blank, and stays for another choice", async (context) => {
   const { player, wait } = await openWithFile(context);
   const { run, dock } = player;
   Object.defineProperty(player, "isPhone", { value: true });
-  const lines = [{ prefix: "replicas: 1", choices: [], initial: "" }];
+  const lines = ["replicas: ", "port: "].map((prefix) => ({ prefix, choices: ["1", "2"], initial: "" }));
   run.state = { ...run.state, pieces: ["web.yaml", "db.yaml"].map((name) => ({ kind: "file", name, lines, applies: true })) };
+  dock.show("builder");
 
-  for (const tool of ["builder", ""]) {
-    dock.build.send();
+  for (const [index, blank, isAllSent] of [[0, 1, false], [1, 0, false], [1, 1, false], [1, 1, true]]) {
+    dock.build.choose("2");
     await wait(20_000);
-    assert.deepEqual([dock.shown, dock.build.index], [tool, 1]);
+    assert.deepEqual([dock.shown, dock.build.index, dock.build.blank, dock.build.isAllSent], ["builder", index, blank, isAllSent]);
   }
+  assert.equal(dock.files.text, "replicas: 2\nport: 2");
 });

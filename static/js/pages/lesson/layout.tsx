@@ -9,8 +9,8 @@ import { Dock, type ToolArea } from "../../workspace/workspace.tsx";
 import styles from "./layout.module.css";
 import type { Player } from "./player.ts";
 
-/** "type" and a phone's "build" have their tool below the picture, "write" before it and "inspect" after it. An ending has only the guide. */
-type Mode = "watch" | "type" | "build" | "write" | "inspect" | "ending";
+/** "type" and a phone's "build" and "lever" have their tool below the picture, "write" before it and "inspect" after it. An ending has only the guide. */
+type Mode = "watch" | "type" | "build" | "lever" | "write" | "inspect" | "ending";
 
 interface Props {
   mode: Mode;
@@ -24,7 +24,7 @@ export function modeOf({ run, dock, isPhone }: Player, tool: string): Mode {
   if (run.state.done) return "ending";
   if (!tool) return "watch";
   if (tool === "inspector") return "inspect";
-  if (tool === "builder" && isPhone && dock.build.parts[dock.build.index]?.kind === "command") return "build";
+  if (tool === "builder" && isPhone) return dock.build.file ? "lever" : "build";
   // In a step about a file, the tabs stay in place when the learner switches to the terminal.
   return tool === "terminal" && (isPhone || dock.wanted.id !== "editor") ? "type" : "write";
 }

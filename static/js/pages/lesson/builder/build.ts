@@ -1,11 +1,21 @@
-// What a learner has tapped together for a task. It outlasts the builder's sheet, which closes to show each result.
+// What a learner has tapped together for a task. A file takes effect with each choice, once it has no empty blank.
 
 import { tracked } from "../../../core/signals.ts";
 import { quote } from "../../../state/commands.js";
 import { t } from "../../../words.js";
 import { report } from "../../../workspace/tools.tsx";
 import type { LessonContext } from "../context.ts";
-import { type FilePieces, type Picks, type Pieces, canBuild, fileText, isFilled, isSource } from "./pieces.ts";
+import {
+  type FilePieces,
+  type Picks,
+  type Pieces,
+  blanksOf,
+  canBuild,
+  fileText,
+  isFilled,
+  isSource,
+  nextBlank,
+} from "./pieces.ts";
 
 type PicksByPart = Record<string, Picks>;
 
@@ -17,6 +27,8 @@ export class Build {
   /** What the controls ran on this screen. A challenge's pieces may only arrive afterward. */
   #controlLines: string[] = [];
   @tracked accessor #isSending = false;
+  /** The line that the lever was last moved to, and the part that it's in. */
+  @tracked accessor #selected = { part: "", line: 0 };
   /** Whether the learner asked for a test, and was shown a part that they haven't sent instead. */
   @tracked accessor holdsUpTest = false;
 
@@ -47,6 +59,28 @@ export class Build {
 
   get picks(): Picks {
     return this.#current().picks[this.#partKey] ?? [];
+  }
+
+  /** The part that's open, if it's a file. */
+  get file(): FilePieces | undefined {
+    const part = this.parts[this.index];
+    return part?.kind === "file" ? part : undefined;
+  }
+
+  /** The index of the line that the lever changes. */
+  get blank(): number {
+    const { file } = this;
+    if (!file || this.#selected.part === this.#partKey) return this.#selected.line;
+    const empty = nextBlank(file, this.picks);
+    return empty < 0 ? (blanksOf(file)[0] ?? 0) : empty;
+  }
+
+  /** Whether the open part needs a button to send it. A file only does if no choice is about to. */
+  get needsButton(): boolean {
+    const { file, picks } = this;
+    if (!file) return this.parts.length > 0;
+    const mayStayAsItIs = this.parts.length > 1 || !blanksOf(file).length;
+    return this.isReady && !this.#isSent && (picks.length > 0 || mayStayAsItIs);
   }
 
   get hasNext(): boolean {
@@ -82,6 +116,40 @@ export class Build {
   pick(picks: Picks): void {
     const progress = this.#current();
     this.#progress = { ...progress, picks: { ...progress.picks, [this.#partKey]: picks } };
+  }
+
+  select(line: number): void {
+    this.#selected = { part: this.#partKey, line };
+  }
+
+  /** Move the lever to a neighboring blank. Past a file's end, that's in another part, or at the file's other end. */
+  step(by: 1 | -1): void {
+    const blanks = blanksOf(this.file!);
+    const place = blanks.indexOf(this.blank) + by;
+    if (!(place in blanks) && this.parts[this.index + by]) this.turnTo(this.index + by);
+    else this.select(blanks.at(place % blanks.length) ?? 0);
+  }
+
+  /** Fill the lever's blank. Then move on to an empty one, or else send the file. */
+  async choose(choice: string): Promise<void> {
+    const { blank } = this;
+    this.pick(Object.assign([...this.picks], { [blank]: choice }));
+    const next = nextBlank(this.file!, this.picks, blank);
+    this.select(next < 0 ? blank : next);
+    await this.send();
+  }
+
+  /** Open the file in the editor instead. */
+  type(): void {
+    const { dock } = this.player;
+    const { name } = this.file!;
+    if (dock.files.target.name !== name) dock.files.open({ name }).catch(report);
+    dock.show("editor");
+  }
+
+  /** Forget what was sent, because an undo has taken some of it back. */
+  forgetSent(): void {
+    if (this.file) this.#progress = { ...this.#current(), sent: { ...this.#sent, [this.#partKey]: [] } };
   }
 
   /** Open the first part with picks that were never sent, because a test wouldn't see them. Return whether there is one. */
@@ -133,12 +201,15 @@ export class Build {
 
   async send(): Promise<void> {
     if (!this.isReady) return;
-    const part = this.parts[this.index];
+    const [part, { picks }] = [this.parts[this.index], this];
     this.#isSending = true;
     this.#progress = { ...this.#current(), sent: { ...this.#sent, [this.#partKey]: this.picks } };
     this.holdsUpTest = false;
     await (part.kind === "file" ? this.#sendFile(part) : this.player.dock.run(this.picks.join(" "))).catch(report);
     this.#isSending = false;
+    // A choice that was made meanwhile is still waiting.
+    if (this.file && this.picks.length && this.picks !== picks && !this.#isSent && this.player.dock.shown === "builder")
+      await this.send();
   }
 
   async #sendFile(part: FilePieces): Promise<void> {
@@ -153,19 +224,32 @@ export class Build {
       },
     } = this;
     const [{ name, applies }, text, { task }] = [part, fileText(part, this.picks), this.#current()];
+    const { picks } = this;
     const replaced = await dock.file.restore(name, text, "builder");
     if (replaced && replaced !== this.#built.get(name)) await player.act("keep", { step, files: { [name]: replaced } });
     this.#built.set(name, text);
     const isAccepted = await (applies || editor.isFile ? editor.send() : files.saveOpen());
     if (files.error) throw new Error(files.error);
     if (!isAccepted || task !== this.#current().task) return;
-    if (applies && editor.isFile) await dock.run(`kubectl apply -f ${quote(name)}`);
-    else if (!this.leadsOn) dock.show("");
-    this.turnTo(this.index + 1);
+    if (applies && editor.isFile) {
+      const terminal = await dock.loadTerminal();
+      await player.inputs.add((turn) => terminal.runForControl([`kubectl apply -f ${quote(name)}`], turn));
+    }
+    // The lever stays while the learner may still want to change one of the file's own values.
+    if (task !== this.#current().task || picks !== this.picks) return;
+    if (picks.length && blanksOf(part).some((line) => !picks[line])) return;
+    if (this.leadsOn) this.turnTo(this.index + 1);
+    // Whatever uses a saved file is outside the builder.
+    else if (!applies) dock.show("");
   }
 
   get #sent(): PicksByPart {
     return this.#current().sent;
+  }
+
+  /** Whether the lab has the open part as it is now. */
+  get #isSent(): boolean {
+    return String(this.#sent[this.#partKey]) === String(this.picks);
   }
 
   get #partKey(): string {

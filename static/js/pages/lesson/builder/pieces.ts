@@ -19,9 +19,13 @@ export type Pieces = CommandPieces | FilePieces;
 /** A command's words in order, or a file's choices by the index of their line. */
 export type Picks = string[];
 
-/** Return the first blank without a pick after a line, or else the first one in the file, or -1. */
-export function nextBlank({ lines }: FilePieces, picks: Picks, after = -1): number {
-  const empty = lines.flatMap(({ choices }, index) => (choices.length && !picks[index] ? index : []));
+/** Return the indexes of the lines that have choices. */
+export const blanksOf = ({ lines }: FilePieces): number[] =>
+  lines.flatMap(({ choices }, index) => (choices.length ? index : []));
+
+/** Return the first empty blank after a line, or else the first one in the file, or -1. */
+export function nextBlank(part: FilePieces, picks: Picks, after = -1): number {
+  const empty = blanksOf(part).filter((index) => !picks[index] && !part.lines[index].initial);
   return empty.find((index) => index > after) ?? empty[0] ?? -1;
 }
 
@@ -34,8 +38,7 @@ export function canBuild(part: Pieces, line: string): boolean {
 /** Source code has the learner's own words. */
 export const isSource = (file: string): boolean => !/\.ya?ml$|Dockerfile$/.test(file);
 
-export const isFilled = ({ lines }: FilePieces, picks: Picks): boolean =>
-  lines.every(({ choices, initial }, index) => !choices.length || picks[index] || initial);
+export const isFilled = (part: FilePieces, picks: Picks): boolean => nextBlank(part, picks) < 0;
 
 export const fileText = ({ lines }: FilePieces, picks: Picks): string =>
   lines.map(({ prefix, initial }, index) => prefix + (picks[index] ?? initial)).join("\n");

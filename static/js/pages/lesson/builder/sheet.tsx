@@ -1,4 +1,4 @@
-// The builder's sheet: the facts, and one command or file at a time.
+// The builder's sheet: one command or file at a time.
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -6,12 +6,11 @@ import { command } from "../../../cluster/terms.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
-import { Facts } from "../write/facts.tsx";
 import { Example } from "../write/reference.tsx";
 import styles from "./builder.module.css";
 import { CommandBuilder } from "./command-builder.tsx";
-import { FileBuilder } from "./file-builder.tsx";
-import { fileText, isSource } from "./pieces.ts";
+import { FileLever } from "./file-lever.tsx";
+import { isSource } from "./pieces.ts";
 
 export function Sheet({ player }: { player: Player }): VNode {
   const {
@@ -27,7 +26,6 @@ export function Sheet({ player }: { player: Player }): VNode {
   if (!part) return <Request player={player} />;
   return (
     <div class={styles.builder}>
-      {part.kind === "file" && <Facts player={player} subject={fileText(part, [])} />}
       {offered && <p class={styles.draft}>{command(offered)}</p>}
       {player.isPhone && part.kind === "file" && <Example player={player} file={part.name} />}
       {build.holdsUpTest ? (
@@ -38,11 +36,12 @@ export function Sheet({ player }: { player: Player }): VNode {
           <Button onClick={() => build.discard()}>{t("Discard")}</Button>
         </div>
       ) : (
+        part.kind === "command" &&
         (hasParts || player.challenge) && (
           <div class={styles.pager}>
             <p data-announce>
               {hasParts && `${index + 1}/${parts.length} · `}
-              {part.kind === "file" ? part.name : part.only_reads ? t("Look around") : t("Make a change")}
+              {part.only_reads ? t("Look around") : t("Make a change")}
             </p>
             {hasParts && (
               <>
@@ -56,12 +55,7 @@ export function Sheet({ player }: { player: Player }): VNode {
         )
       )}
       {part.kind === "file" ? (
-        <FileBuilder
-          key={`${index} ${part.lines.length}`}
-          part={part}
-          picks={picks}
-          onPick={(next) => build.pick(next)}
-        />
+        <FileLever player={player} part={part} />
       ) : (
         <CommandBuilder part={part} words={picks} onPick={(next) => build.pick(next)} />
       )}

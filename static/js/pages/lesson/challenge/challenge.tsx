@@ -154,6 +154,13 @@ export function ChallengeHelp({ player }: { player: Player }): VNode {
     player.act("improve");
   }
 
+  function change(): void {
+    playback.close();
+    if (dock.build.parts.length) dock.show("builder");
+  }
+
+  // A phone's failed test has the tools' room for its explanation, and this button brings them back.
+  const showsFailure = player.isPhone && Boolean(playback.replay);
   const leave = () => player.act("next");
   // The key keeps the focus on this button while its neighbors come and go.
   const main = (label: string, onClick: () => unknown, isBusy = false) => (
@@ -190,9 +197,11 @@ export function ChallengeHelp({ player }: { player: Player }): VNode {
         </Button>
       )}
       {undoButton(player)}
-      {dock.shown === "builder" && dock.build.parts.length > 0
+      {dock.shown === "builder" && dock.build.needsButton
         ? main(dock.build.label, () => dock.build.send(), !dock.build.isReady)
-        : main(isOpen || job ? t("Test my solution") : t("Try again"), test, job === "open")}
+        : showsFailure
+          ? main(t("Change my solution"), change)
+          : main(isOpen || job ? t("Test my solution") : t("Try again"), test, job === "open")}
     </>
   );
 }

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { t } from "../../../words.js";
 import { mainButton } from "../../../workspace/text/prose.tsx";
+import { blanksOf, isFilled } from "../builder/pieces.ts";
 import { isSettling } from "../coach/settling.ts";
 import type { Player } from "../player.ts";
 import { offer } from "./parts.tsx";
@@ -17,8 +18,13 @@ export function toolButton({
   isPhone,
   run,
 }: Player): ComponentChildren {
-  if (dock.shown === "builder")
-    return mainButton(build.label, build.isReady ? () => build.send() : undefined, { "data-build": true });
+  if (dock.shown === "builder") {
+    const send = build.isReady ? () => build.send() : undefined;
+    if (build.needsButton) return mainButton(build.label, send, { "data-build": true });
+    // Only an empty blank brings the lever to itself.
+    const hasOthers = build.file && isFilled(build.file, build.picks) && blanksOf(build.file).length > 1;
+    return hasOthers && mainButton(t("Next choice"), () => build.step(1));
+  }
   if (dock.shown === "editor" && editor.name) {
     // Saving a file changes nothing until a command uses it.
     const isSaved = editor.isFile && files.status === "saved" && files.text !== dock.file.opened?.original;

@@ -62,8 +62,8 @@ export class LessonTools extends Tools {
         player.coach.note({ line, hasFailed: status !== 0, stdout: read("stdout"), stderr: read("stderr") }, text);
         // A rejected file leaves nothing to undo.
         if (status) player.act("poll");
-        // A phone's sheet covers the result, which can wait until the builder's last part.
-        if (player.isPhone && status === 0 && !(this.shown === "builder" && this.build.leadsOn)) this.show("");
+        // A phone's editor covers the result.
+        if (player.isPhone && status === 0 && this.shown !== "builder") this.show("");
       },
       saved: (name, text) => this.file.noteSubmission(name, text),
       stored: (name, text) => this.file.noteStored(name, text),
@@ -134,11 +134,12 @@ export class LessonTools extends Tools {
     this.#hasNewOutput = true;
     this.hasLongOutput = output.stdout.split("\n").length > SHORT_OUTPUT_LINES;
     this.gate.noteOutcome(session, hasFailed && !HELM_FAILED.test(output.stderr), output.stdout);
+    const hasLever = this.shown === "builder" && Boolean(build.file);
     const hasNext = !hasFailed && build.noteSuccess(line);
     if (isControl && !hasFailed) build.noteControl(line);
     // A change that was tapped together leads to the next part, or shows its result at full size.
-    if (player.isPhone && !hasFailed && !isTyped && !player.isLooking && CHANGES.test(line) && build.parts.length)
-      this.show(hasNext ? "builder" : "");
+    const isBuilt = player.isPhone && !isTyped && !player.isLooking && build.parts.length > 0;
+    if (isBuilt && !hasFailed && CHANGES.test(line) && !hasLever) this.show(hasNext ? "builder" : "");
     player.progress.ran({ line, hasFailed, isControl, ...output }, isTyped);
   }
 
@@ -176,7 +177,9 @@ export class LessonTools extends Tools {
     // A phone shows a task's picture first, and the main button opens the tool.
     const startsClosed =
       this.player.isPhone && state.phase === "do" && (!this.prompt.offered || this.build.isPreferred);
-    this.show(keepsFile ? "editor" : startsClosed ? "" : id || (keepsOutput ? "terminal" : ""));
+    // A lever leaves room for the picture, so it's there from the start.
+    const closed = this.build.isPreferred && this.build.file ? "builder" : "";
+    this.show(keepsFile ? "editor" : startsClosed ? closed : id || (keepsOutput ? "terminal" : ""));
     if (this.prompt.line || (id === "terminal" && this.prompt.offered)) this.prompt.prefill(this.prompt.offered);
     if (file) this.file.open(file);
     // A highlight would answer a question about the output.
@@ -188,6 +191,7 @@ export class LessonTools extends Tools {
   followUndo(): void {
     const { terminal, editor, prompt, player, wanted } = this;
     this.#labId = player.run.state.lab.id;
+    this.build.forgetSent();
     terminal?.reset(true);
     if (terminal) this.#startSection(terminal);
     if (wanted.id === "terminal") prompt.prefill(prompt.offered);

@@ -1,4 +1,4 @@
-// The ports, labels, taints and pods that a file needs, for a phone, where the file covers the picture.
+// The ports, labels, taints and pods that a file needs, for a phone, where the editor covers the picture.
 
 import type { VNode } from "preact";
 import type { PodRow } from "../../../core/rows.ts";
