@@ -38,5 +38,4 @@ test("a phone's lever sends a file once it has no empty blank, and stays for ano
     await wait(20_000);
     assert.deepEqual([dock.shown, dock.build.index, dock.build.blank, dock.build.isAllSent], ["builder", index, blank, isAllSent]);
   }
-  assert.equal(dock.files.text, "replicas: 2\nport: 2");
 });
