@@ -32,7 +32,7 @@ checks:
       dns: service("kube-system/kube-dns").endpoints == 0
       both: service("{app}").endpoints == 0 && !pods("kube-system/kube-proxy").exists(p, p.node == "{node}")
       empty: service("{app}").endpoints == 0
-      other-proxy: pods("kube-system/kube-proxy").exists(p, p.node == "{node}") && pods("kube-system/kube-proxy").size() < 3
+      other-proxy: pods("kube-system/kube-proxy").exists(p, p.node == "{node}") && pods("kube-system/kube-proxy").size() < nodes().size()
       stale: '!pods("kube-system/kube-proxy").exists(p, p.node == "{node}")'
       port: object("Service", "{app}").spec.ports.exists(p, p.port != 80 || p.targetPort != 8080)
   replaced:
@@ -42,7 +42,7 @@ checks:
     within: 1s
     near:
       empty: service("{app}").endpoints == 0
-      stale: pods("kube-system/kube-proxy").size() < 3
+      stale: pods("kube-system/kube-proxy").size() < nodes().size()
   workers:
     expect: >-
       pods("web").exists(p, p.node == "worker-1" && p.ready) && pods("report").exists(p, p.node == "worker-2" && p.ready)
