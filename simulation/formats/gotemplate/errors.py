@@ -1,5 +1,7 @@
 """Errors that Go reports for a template. The lab's own limits raise TemplateError instead."""
 
+from simulation.formats.gotemplate.values import to_unicode
+
 
 class CallError(Exception):
     """Raised by a function or method. The template reports it as "error calling NAME: …"."""
@@ -21,3 +23,6 @@ class ExecError(Exception):
 
     output = ""
     """What the template printed before it failed."""
+
+    def __init__(self, text: str) -> None:
+        super().__init__(to_unicode(text))

@@ -4,8 +4,10 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from simulation.formats.errors import UnsupportedTemplate
 from simulation.formats.gotemplate.printing import quote
 from simulation.kernel.budget import charge
+from simulation.kernel.messages import not_simulated
 
 SPACE = " \t\r\n"
 KEYWORDS = frozenset(
@@ -17,13 +19,15 @@ TOKEN = re.compile(
     r"""(?P<space>[ \t\r\n]+?(?=[ \t\r\n]-\}\}|[^ \t\r\n]|\Z))
     |(?P<string>"(?:[^"\\\n]|\\.)*+"|`[^`]*`)
     |(?P<character>'(?:[^'\\\n]|\\.)*+')
-    |(?P<number>(?=[-+0-9]|\.[0-9])[-+]?(?:0[xX][0-9a-fA-F_]*|0[oObB][0-7_]*|[0-9_]*(?:\.[0-9_]*)?(?:[eE][-+]?[0-9_]*)?))
+    |(?P<number>(?=[-+0-9]|\.[0-9])[-+]?(?:0[xX][0-9a-fA-F_]*(?:\.[0-9a-fA-F_]*)?(?:[pP][-+]?[0-9_]*)?
+        |0[oObB][0-7_]*|[0-9_]*(?:\.[0-9_]*)?(?:[eE][-+]?[0-9_]*)?))
     |(?P<field>\.\w*)|(?P<variable>\$\w*)|(?P<name>\w+)
     |(?P<mark>:=|(?!["'`:])[!-~])""",
     re.X,
 )
 WORD_END = re.compile(r"[ \t\r\n.,|:()]|\}\}|\Z")
 LETTER = re.compile(r"\w")
+IMAGINARY = re.compile(r"i\b")
 INCOMPLETE = {
     "": "unclosed action",
     ":": "expected :=",
@@ -112,6 +116,8 @@ def _action_token(text: str, position: int) -> Token:
     kind, word, end = str(match.lastgroup), match[0], match.end()
     if kind in ("field", "variable", "name") and not WORD_END.match(text, end):
         raise _Invalid(f"bad character {_describe(text[end])}", position)
+    if kind == "number" and IMAGINARY.match(text, end):
+        raise UnsupportedTemplate(not_simulated(f"{word}i"))
     if kind == "number" and LETTER.match(text, end):
         raise _Invalid(f"bad number syntax: {quote(word + text[end])}", position)
     if word in ("true", "false"):

@@ -12,7 +12,8 @@ from simulation.kernel.budget import charge
 ESCAPE = re.compile(rb"\\(x[0-9a-fA-F]{2}|[0-3][0-7]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|.)", re.S)
 ESCAPED = dict(zip(b"abfnrtv\\", b"\a\b\f\n\r\t\v\\", strict=True))
 OCTAL = re.compile(r"[-+]?0[0-9_]+")
-FLOAT = re.compile(r"[-+]?(?:[0-9][0-9_]*\.?[0-9_]*|\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?")
+FLOAT = re.compile(r"[-+]?(?:[0-9][0-9_]*\.?[0-9_]*|\.[0-9][0-9_]*)(?:[eE][-+]?[0-9_]+)?")
+HEX_FLOAT = re.compile(r"[-+]?0[xX][0-9a-fA-F_.]+[pP][-+]?[0-9][0-9_]*")
 
 
 class InvalidLiteral(Exception):
@@ -62,8 +63,12 @@ def parse_integer(text: str) -> int | None:
 
 def parse_float(text: str) -> float | None:
     """Return the finite float64 that a text spells, or None."""
-    if len(text) <= NUMBER_CHARACTERS_MAX and FLOAT.fullmatch(text):
-        with suppress(ValueError):
+    if len(text) > NUMBER_CHARACTERS_MAX:
+        return None
+    with suppress(ValueError, OverflowError):
+        if HEX_FLOAT.fullmatch(text):
+            return float.fromhex(text.replace("_", ""))
+        if FLOAT.fullmatch(text):
             return float(text) if math.isfinite(float(text)) else None
     return None
 
@@ -74,6 +79,6 @@ def parse_number(literal: str) -> Int | float:
         return Int(integer)
     if (number := parse_float(literal)) is None:
         raise InvalidLiteral(f"illegal number syntax: {quote(literal)}")
-    if not set(literal) & set(".eE"):
+    if not set(literal) & set(".eEpP"):
         raise InvalidLiteral(f"integer overflow: {quote(literal)}")
     return number

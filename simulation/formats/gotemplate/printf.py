@@ -105,7 +105,10 @@ def _format(value: Any, directive: Directive, depth: int) -> str:
         return format_collection(value, lambda item: _format(item, directive, depth + 1))
     text = _format_scalar(value, directive)
     if text is None:
-        return "<nil>" if value is None and depth else f"%!{verb}({_with_type(value)})"
+        if value is None:
+            return "<nil>" if depth else f"%!{verb}(<nil>)"
+        # Go keeps the width and the precision when it reports the mistake.
+        return f"%!{verb}({type_name(value)}={_format(value, directive._replace(verb='v'), depth)})"
     return text
 
 
@@ -119,7 +122,7 @@ def _format_scalar(value: Any, directive: Directive) -> str | None:
             return _pad(text.upper() if verb == "X" else text, directive)
         return _pad(quote(text) if verb == "q" else text, directive) if verb in "vsq" else None
     if isinstance(value, float):
-        return _format_float(value, directive) if verb in "vfFeEgG" else None
+        return _format_float(value, directive) if verb in "vfFeEgGxXb" else None
     if isinstance(value, int) and not isinstance(value, bool):
         return _format_integer(value, directive)
     is_valid = verb == "v" or (verb == "t" and isinstance(value, bool))
@@ -139,14 +142,34 @@ def _format_integer(number: int, directive: Directive) -> str | None:
 
 
 def _format_float(number: float, directive: Directive) -> str:
-    _, _, precision, verb = directive
+    flags, _, precision, verb = directive
     if not math.isfinite(number):
         return _pad(format_float(number), directive)
-    if precision is None and verb in "vgG":
-        digits = format_float(abs(number))
+    size, alternate = abs(number), "#" * ("#" in flags)
+    if verb in "xX":
+        digits = _hexadecimal(size, precision)
+    elif verb == "b":
+        exponent = max(math.frexp(size)[1] - 53, -1074) if size else -1074
+        digits = f"{int(math.ldexp(size, -exponent))}p{exponent:+}"
+    elif precision is None and verb in "vgG" and not alternate:
+        digits = format_float(size)
     else:
-        digits = f"{abs(number):.{6 if precision is None else precision}{verb.replace('v', 'g')}}"
-    return _signed(number < 0, digits.upper() if verb == "G" else digits, directive)
+        places = 6 if precision is None else precision
+        digits = f"{size:{alternate}.{places}{verb.replace('v', 'g')}}"
+    is_negative = math.copysign(1, number) < 0
+    return _signed(is_negative, digits.upper() if verb in "GX" else digits, directive)
+
+
+def _hexadecimal(size: float, precision: int | None) -> str:
+    """Return a float as %x prints it, such as 0x1.8p+00."""
+    places = 13 if precision is None else min(precision, 13)
+    fraction, exponent = math.frexp(size)
+    mantissa = round(math.ldexp(fraction, 1 + 4 * places))
+    if mantissa >> (1 + 4 * places):
+        mantissa, exponent = mantissa >> 1, exponent + 1
+    digits = f"{mantissa:x}"
+    rest = digits[1:].rstrip("0").ljust(precision or 0, "0")
+    return f"0x{digits[0]}{'.' * bool(rest)}{rest}p{exponent - bool(size):+03}"
 
 
 def _signed(is_negative: bool, digits: str, directive: Directive) -> str:

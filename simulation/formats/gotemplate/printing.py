@@ -8,6 +8,7 @@ from typing import Any
 from simulation.formats.gotemplate.limits import VALUE_DEPTH_MAX
 from simulation.formats.gotemplate.values import (
     MISSING,
+    STRAY_BYTE,
     Struct,
     Typed,
     check_size,
@@ -93,6 +94,8 @@ def _escape(match: re.Match[str]) -> str:
     char, code = match[0], ord(match[0])
     if char in ESCAPES or char.isprintable():
         return ESCAPES.get(char, char)
+    if STRAY_BYTE.match(char):
+        return f"\\x{code & 0xFF:02x}"
     return (
         f"\\x{code:02x}" if code < 128 else f"\\u{code:04x}" if code < 65536 else f"\\U{code:08x}"
     )

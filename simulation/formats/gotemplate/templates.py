@@ -10,7 +10,7 @@ from simulation.formats.gotemplate.evaluator import Environment
 from simulation.formats.gotemplate.interpreter import Interpreter, Output
 from simulation.formats.gotemplate.parser import Parser
 from simulation.formats.gotemplate.printing import quote
-from simulation.formats.gotemplate.values import MISSING, Functions
+from simulation.formats.gotemplate.values import MISSING, Functions, to_unicode
 from simulation.formats.limits import RENDER_CHARACTERS_MAX, TEMPLATE_CHARACTERS_MAX
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
@@ -47,11 +47,11 @@ class TemplateSet:
     def parse(self, name: str, text: str) -> None:
         """Add a template and those that it defines. Raise ParseError.
 
-        They replace earlier templates with the same names, unless they're empty.
+        They replace earlier templates with the same names, but an empty definition doesn't.
         """
         charge(10)
         for tree in Parser(name, text, self.environment.functions).parse().values():
-            if tree.name not in self or not tree.is_empty:
+            if tree.name == name or tree.name not in self or not tree.is_empty:
                 self.environment.trees[tree.name] = tree
 
     def execute(self, name: str, data: Any) -> str:
@@ -67,7 +67,7 @@ class TemplateSet:
             environment.descend(EXECUTION_FRAMES)
             Interpreter(environment, tree, MISSING if data is None else data, output).run(tree.body)
         except ExecError as error:
-            error.output = "".join(output.parts)
+            error.output = to_unicode("".join(output.parts))
             raise
         finally:
             environment.frames = frames
@@ -105,4 +105,4 @@ class Template:
         """Return the template's output for a value."""
         text = self.templates.execute(self.name, value)
         self.templates.output_max -= len(text)
-        return text
+        return to_unicode(text)

@@ -8,10 +8,12 @@
 | Int | int, as in a literal or the result of `len` |
 | dict, list | map[string]interface {}, []interface {} |
 | bytes | []uint8 |
+| A lone surrogate in a str | A byte that isn't UTF-8, as when `trunc` cuts a character |
 | A subclass of Typed | A named type, which can have methods |
 """
 
 import base64
+import re
 from collections.abc import Callable
 from typing import Any
 
@@ -29,6 +31,8 @@ Functions = dict[str, Callable[..., Any]]
 Go type, and any other parameter accepts every value. A missing value arrives as None."""
 MISSING = object()
 """The absence of a value, which prints as <no value>. Unlike nil, it has every field."""
+STRAY_BYTE = re.compile("[\udc80-\udcff]")
+OTHER_SURROGATE = re.compile("[\ud800-\udc7f\udd00-\udfff]")
 
 
 class Typed:
@@ -117,12 +121,19 @@ def is_true(value: Any) -> bool:
 
 def to_bytes(text: str) -> bytes:
     """Return the bytes of a Go string."""
-    return text.encode("utf-8", "replace")
+    return (text if text.isascii() else OTHER_SURROGATE.sub("?", text)).encode(
+        "utf-8", "surrogateescape"
+    )
 
 
 def from_bytes(content: bytes) -> str:
-    """Return bytes as a string. Those that aren't UTF-8 become replacement characters."""
-    return content.decode("utf-8", "replace")
+    """Return bytes as a Go string."""
+    return content.decode("utf-8", "surrogateescape")
+
+
+def to_unicode(text: str) -> str:
+    """Return a Go string that can leave a template. Bytes that aren't UTF-8 become replacement characters."""
+    return text if text.isascii() else STRAY_BYTE.sub("\ufffd", from_bytes(to_bytes(text)))
 
 
 def nested_too_deeply() -> TemplateError:
@@ -154,11 +165,13 @@ def to_plain(value: Any, depth: int = 0) -> Any:
     if isinstance(value, dict):
         charge_keys(value)
         keys = value if isinstance(value, Struct) else sorted(value)
-        return {key: to_plain(value[key], depth + 1) for key in keys}
+        return {to_unicode(key): to_plain(value[key], depth + 1) for key in keys}
     if isinstance(value, list):
         return None if isinstance(value, NilList) else [to_plain(item, depth + 1) for item in value]
     if isinstance(value, Typed):
-        return int(value) if isinstance(value, int) else str(value)
+        value = int(value) if isinstance(value, int) else str(value)
+    if isinstance(value, str):
+        return to_unicode(value)
     return None if value is MISSING else value
 
 

@@ -4,6 +4,8 @@ import base64
 import re
 from typing import Any
 
+from simulation.formats.gotemplate.errors import CallError
+from simulation.formats.gotemplate.printing import quote
 from simulation.formats.gotemplate.values import (
     Int,
     StringMap,
@@ -19,6 +21,7 @@ from simulation.helm.charts.chart import Chart
 from simulation.helm.charts.context import HELM_VERSION, Capabilities, RenderContext
 from simulation.helm.charts.documents import format_yaml
 from simulation.helm.charts.metadata import METADATA
+from simulation.helm.charts.values import value_at
 from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.records import Json
 
@@ -33,7 +36,26 @@ class Values(Typed, dict[str, Any]):
     go_type = "common.Values"
 
     def AsMap(self) -> Json:
-        return self
+        charge(len(self) // 8)
+        return dict(self)
+
+    def Table(self, path: str) -> "Values":
+        table: Any = self
+        for key in path.split("."):
+            charge(1)
+            if not isinstance(table := table.get(key), dict):
+                raise CallError(f"{quote(key)} is not a table")
+        charge(len(table) // 8)
+        return Values(table)
+
+    def PathValue(self, path: str) -> Any:
+        if not path:
+            raise CallError("YAML path cannot be empty")
+        parent, dot, key = path.rpartition(".")
+        table = value_at(self, parent) if dot else self
+        if not isinstance(table, dict) or isinstance(table.get(key, {}), dict):
+            raise CallError(f"{quote(key)} is not a value")
+        return table[key]
 
     def YAML(self) -> str:
         return format_yaml(to_plain(self))
@@ -72,7 +94,7 @@ class Files(Typed, dict[str, bytes]):
 
     def _by_base_name(self, encode: Any) -> str:
         entries = {name.rpartition("/")[2]: encode(data) for name, data in self.items()}
-        return format_yaml(entries).removesuffix("\n")
+        return format_yaml(to_plain(entries)).removesuffix("\n")
 
 
 def _glob_as_regex(pattern: str) -> str:

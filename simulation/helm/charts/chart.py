@@ -24,6 +24,13 @@ from simulation.kernel.records import Json, Record
 from simulation.shell.errors import not_simulated_error
 
 SPECIAL_FILES = ("Chart.yaml", "Chart.lock", "values.yaml", "values.schema.json")
+V1_FILES = {
+    "requirements.lock": 'Warning: Dependency locking is handled in Chart.lock since apiVersion "v2". '
+    "We recommend migrating to Chart.lock.",
+    "requirements.yaml": 'Warning: Dependencies are handled in Chart.yaml since apiVersion "v2". '
+    "We recommend migrating dependencies to Chart.yaml.",
+}
+"""Where a chart with apiVersion v1 keeps its dependencies, and Helm's warning in any other chart."""
 
 
 class Chart(Record):
@@ -42,6 +49,8 @@ class Chart(Record):
     """Helm's release record leaves these out."""
     values_text: str = ""
     """values.yaml with its comments. Helm's release record leaves it out."""
+    warnings: tuple[str, ...] = ()
+    """What Helm logs when it loads the chart."""
 
     @property
     def name(self) -> str:
@@ -68,14 +77,18 @@ def _load(files: Mapping[str, str], depth: int) -> Chart:
     for name, parse in (
         ("Chart.yaml", parse_metadata),
         ("Chart.lock", parse_document),
+        ("requirements.yaml", parse_metadata),
+        ("requirements.lock", parse_document),
         ("values.yaml", parse_values),
     ):
         try:
             loaded[name] = parse(files.get(name, ""))
         except HelmError as error:
             raise HelmError(f"cannot load {name}: {error.reason}") from None
-    metadata = {"apiVersion": "v1", **loaded["Chart.yaml"]}
+    metadata = {"apiVersion": "v1", **loaded["Chart.yaml"], **loaded["requirements.yaml"]}
     validate_metadata(metadata)
+    lock = loaded["requirements.lock"] or loaded["Chart.lock"]
+    outdated = [name for name in V1_FILES if name in files and metadata["apiVersion"] != "v1"]
     templates, others = {}, {}
     folders: dict[str, dict[str, str]] = {}
     for name in sorted(files, key=lambda name: name.split("/")):
@@ -86,7 +99,7 @@ def _load(files: Mapping[str, str], depth: int) -> Chart:
         elif top == "charts" and rest:
             folder, _, inner = rest.partition("/")
             folders.setdefault(folder, {})[inner] = files[name]
-        elif name not in SPECIAL_FILES:
+        elif name not in (*SPECIAL_FILES, *outdated):
             others[name] = files[name]
     return Chart(
         metadata,
@@ -94,13 +107,14 @@ def _load(files: Mapping[str, str], depth: int) -> Chart:
         templates,
         others,
         files.get("values.schema.json", ""),
-        loaded["Chart.lock"] if isinstance(loaded["Chart.lock"], dict) else None,
+        lock if isinstance(lock, dict) else None,
         tuple(
             _load_subchart(metadata["name"], folder, inner, depth + 1)
             for folder, inner in folders.items()
             if not folder.startswith(("_", "."))
         ),
         files.get("values.yaml", ""),
+        tuple(V1_FILES[name] for name in outdated),
     )
 
 

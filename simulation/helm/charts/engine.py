@@ -8,7 +8,13 @@ from simulation.formats.gotemplate.errors import CallError, ExecError, ParseErro
 from simulation.formats.gotemplate.printing import quote
 from simulation.formats.gotemplate.sprig.library import sprig_functions
 from simulation.formats.gotemplate.templates import TemplateSet
-from simulation.formats.gotemplate.values import Functions
+from simulation.formats.gotemplate.values import (
+    STRAY_BYTE,
+    Functions,
+    from_bytes,
+    to_bytes,
+    to_unicode,
+)
 from simulation.helm.charts.builtin_objects import Values, chart_objects, shared_objects
 from simulation.helm.charts.chart import Chart
 from simulation.helm.charts.context import RenderContext
@@ -45,9 +51,9 @@ def run_templates(
         location = str(error).split(": ")[1]
         raise HelmError(f"execution error at ({location}): {engine.failure}") from None
     except UnsupportedTemplate as error:
-        raise NotSimulatedError(f"Error: {engine.current}: {error}") from None
+        raise NotSimulatedError(f"Error: {engine.current}: {to_unicode(str(error))}") from None
     except TemplateError as error:
-        raise CommandError(f"Error: {engine.current}: {error}") from None
+        raise CommandError(f"Error: {engine.current}: {to_unicode(str(error))}") from None
     finally:
         # The set refers to the engine's methods, and hosts run without the garbage collector.
         del engine.templates
@@ -95,7 +101,11 @@ class _Engine:
         for self.current in (name for name in names if not _is_partial(name)):
             _, path, scope = self.sources[self.current]
             scope["Template"] = Values(Name=self.current, BasePath=f"{path}/templates")
-            output[self.current] = _without_no_value(self.templates.execute(self.current, scope))
+            text = _without_no_value(self.templates.execute(self.current, scope))
+            if not self.current.endswith("NOTES.txt") and (problem := _encoding_problem(text)):
+                reason = f"error converting YAML to JSON: yaml: {problem}"
+                raise HelmError(f"YAML parse error on {self.current}: {reason}")
+            output[self.current] = to_unicode(text)
         return output
 
     def include(self, name: str, data: Any) -> str:
@@ -125,6 +135,7 @@ class _Engine:
         return self.stop(reason, 'level=INFO msg="funcMap fail"')
 
     def stop(self, reason: str, log_prefix: str) -> str:
+        reason = to_unicode(reason)
         if self.log is None:
             self.failure = reason
             raise CallError(reason)
@@ -137,7 +148,8 @@ class _Engine:
         if self.context.lookup is None:
             return {}
         try:
-            return copy_value(self.context.lookup(api_version, kind, namespace, name))
+            names = map(to_unicode, (api_version, kind, namespace, name))
+            return copy_value(self.context.lookup(*names))
         except HelmError as error:
             raise CallError(error.reason) from None
 
@@ -148,6 +160,21 @@ def _is_partial(name: str) -> bool:
 
 def _without_no_value(text: str) -> str:
     return text.replace("<no value>", "")
+
+
+def _encoding_problem(text: str) -> str:
+    """Return what Go's YAML reader says about the first byte that isn't UTF-8, or ""."""
+    text = text if text.isascii() else from_bytes(to_bytes(text.strip()))
+    stray = STRAY_BYTE.search(text)
+    if stray is None:
+        return ""
+    rest = to_bytes(text[stray.start() :])
+    if not 0xC0 <= rest[0] < 0xF8:
+        return "invalid leading UTF-8 octet"
+    width = 2 + (rest[0] >= 0xE0) + (rest[0] >= 0xF0)
+    return (
+        "incomplete UTF-8 octet sequence" if len(rest) < width else "invalid trailing UTF-8 octet"
+    )
 
 
 def _as_trace(text: str) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.formats.errors import UnsupportedTemplate
-from simulation.formats.gotemplate.values import TYPE_NAMES, Functions, to_plain
+from simulation.formats.gotemplate.values import TYPE_NAMES, Functions, to_plain, to_unicode
 from simulation.helm.charts.documents import (
     JSON_TYPES,
     format_yaml,
@@ -43,7 +43,7 @@ def _reader(parse: Callable[[str, type], Any], kind: type) -> Callable[[str], An
 
     def read(text: str) -> Any:
         try:
-            return parse(text, kind) or kind()
+            return parse(to_unicode(text), kind) or kind()
         except HelmError as error:
             return {"Error": error.reason} if kind is dict else [error.reason]
 

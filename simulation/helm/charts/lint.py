@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping
 
+from simulation.formats.gotemplate.printing import quote
 from simulation.helm.charts.chart import Chart, load_chart
 from simulation.helm.charts.context import RenderContext
 from simulation.helm.charts.dependencies import missing_dependencies, resolve_dependencies
@@ -10,7 +11,7 @@ from simulation.helm.charts.documents import parse_document, type_error
 from simulation.helm.charts.engine import run_templates
 from simulation.helm.charts.manifests import split_documents
 from simulation.helm.charts.metadata import METADATA, parse_metadata, scalar_text
-from simulation.helm.charts.values import coalesce_values, value_at
+from simulation.helm.charts.values import coalesce_values, mismatch_warnings, value_at
 from simulation.helm.charts.versions import is_version
 from simulation.helm.errors import HelmError
 from simulation.kernel.records import Json, Record
@@ -165,6 +166,7 @@ def _check_templates(
 ) -> Iterator[Finding]:
     try:
         chart = resolve_dependencies(chart, values)
+        log += [f"level=INFO msg={quote(each)}\n" for each in mismatch_warnings(chart, values)]
         output = run_templates(chart, coalesce_values(chart, values), context, log)
     except HelmError as error:
         yield Finding(ERROR, "templates/", error.reason)

@@ -35,7 +35,12 @@ class RenderError(HelmError):
 
 
 def check_installable(chart: Chart) -> None:
-    """Raise HelmError for a library chart, or one whose dependencies aren't in charts/."""
+    """Raise HelmError for an unknown format, a library chart, or dependencies that aren't in charts/."""
+    if (version := chart.metadata.get("apiVersion", "v1")) not in ("v1", "v2"):
+        # Helm can load the experimental v3, but not install it.
+        raise HelmError(
+            "invalid chart apiVersion" if version == "v3" else "unsupported chart version"
+        )
     if chart.metadata.get("type") == "library":
         raise HelmError("library charts are not installable")
     if missing := missing_dependencies(chart):

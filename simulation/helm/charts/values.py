@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from simulation.formats.gotemplate.printing import format_go_value
 from simulation.helm.charts.chart import Chart, merge_maps, parse_values
 from simulation.helm.charts.documents import copy_value
 from simulation.helm.charts.set_flags import apply_set_flag
@@ -55,15 +56,22 @@ def user_values(flags: ValueFlags, read: Callable[[str], str | None]) -> Json:
 
 def coalesce_values(chart: Chart, values: Json, keeps_nulls: bool = False) -> Json:
     """Return a user's values over the defaults of a chart and its subcharts. A null deletes a default."""
-    return _coalesce(chart, copy_value(values), keeps_nulls)
+    return _coalesce(chart, copy_value(values), keeps_nulls, chart.name, [])
+
+
+def mismatch_warnings(chart: Chart, values: Json) -> list[str]:
+    """Return Helm's warning for each value that is a map where its default isn't, or the reverse."""
+    log: list[str] = []
+    _coalesce(chart, copy_value(values), False, chart.name, log)
+    return log
 
 
 def coalesce_tables(winner: Json, loser: Json, keeps_nulls: bool = False) -> Json:
     """Return one set of values over another, as --reuse-values combines new values with old ones."""
-    return _fill(copy_value(winner), copy_value(loser), keeps_nulls)
+    return _fill(copy_value(winner), copy_value(loser), keeps_nulls, "", [])
 
 
-def _coalesce(chart: Chart, values: Json, keeps_nulls: bool) -> Json:
+def _coalesce(chart: Chart, values: Json, keeps_nulls: bool, path: str, log: list[str]) -> Json:
     subchart_names = {each.name for each in chart.subcharts}
     for key, default in copy_value(chart.values).items():
         if key not in values:
@@ -74,17 +82,20 @@ def _coalesce(chart: Chart, values: Json, keeps_nulls: bool) -> Json:
         elif isinstance(values[key], dict) and isinstance(default, dict):
             # A null for a subchart has to survive until it meets that subchart's own default.
             keeps = keeps_nulls or key in subchart_names
-            _fill(values[key], default if keeps else _without_nulls(default), keeps)
+            defaults = default if keeps else _without_nulls(default)
+            _fill(values[key], defaults, keeps, f"{path}.{key}", log)
+        elif isinstance(values[key], dict) and default is not None:
+            log.append(f"warning: skipped value for {path}.{key}: Not a table.")
     for subchart in chart.subcharts:
         section = values.setdefault(subchart.name, {})
         if not isinstance(section, dict):
             raise HelmError(f"type mismatch on {subchart.name}: {section}")
-        _pass_globals(values.get("global", {}), section)
-        _coalesce(subchart, section, keeps_nulls)
+        _pass_globals(values.get("global", {}), section, log)
+        _coalesce(subchart, section, keeps_nulls, f"{path}.{subchart.name}", log)
     return values
 
 
-def _fill(values: Json, defaults: Json, keeps_nulls: bool) -> Json:
+def _fill(values: Json, defaults: Json, keeps_nulls: bool, path: str, log: list[str]) -> Json:
     for key, default in defaults.items():
         charge(1)
         if key not in values:
@@ -92,7 +103,13 @@ def _fill(values: Json, defaults: Json, keeps_nulls: bool) -> Json:
         elif values[key] is None and default is not None and not keeps_nulls:
             del values[key]
         elif isinstance(values[key], dict) and isinstance(default, dict):
-            _fill(values[key], default, keeps_nulls)
+            _fill(values[key], default, keeps_nulls, f"{path}.{key}", log)
+        elif isinstance(default, dict):
+            problem = f"cannot overwrite table with non table for {path}.{key}"
+            log.append(f"warning: {problem} ({format_go_value(default)})")
+        elif isinstance(values[key], dict) and default is not None:
+            problem = f"destination for {path}.{key} is a table. Ignoring non-table value"
+            log.append(f"warning: {problem} ({format_go_value(default)})")
     return values
 
 
@@ -102,13 +119,21 @@ def _without_nulls(value: Any) -> Any:
     return {key: _without_nulls(item) for key, item in value.items() if item is not None}
 
 
-def _pass_globals(inherited: Any, section: Json) -> None:
+def _pass_globals(inherited: Any, section: Json, log: list[str]) -> None:
     own = section.setdefault("global", {})
     if not isinstance(own, dict) or not isinstance(inherited, dict):
+        side = "source" if isinstance(own, dict) else "destination"
+        log.append(f"warning: skipping globals because {side} global is not a table.")
         return
     for key, value in copy_value(inherited).items():
-        if key not in own or isinstance(value, dict) == isinstance(own[key], dict):
-            own[key] = _fill(value, own.get(key, {}), True) if isinstance(value, dict) else value
+        if isinstance(value, dict) and isinstance(own.get(key, {}), dict):
+            own[key] = _fill(value, own.get(key, {}), True, f"global.{key}", log)
+        elif isinstance(value, dict):
+            log.append(f'Conflict: cannot merge map onto non-map for "{key}". Skipping.')
+        elif isinstance(own.get(key), dict):
+            log.append(f"key {key} is table. Skipping")
+        else:
+            own[key] = value
 
 
 def value_leaves(values: Json, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Any]]:

@@ -61,7 +61,8 @@ def template(world: KubectlWorld, call: ParsedCommand, workspace: Workspace) -> 
     """Print a chart's manifests and hooks."""
     context = _context(world, call, _release_name(call))
     chart = chart_argument(call.args[-1], call, workspace)
-    values, warnings = values_arguments(call, workspace), chart_warnings(chart, call)
+    values = values_arguments(call, workspace)
+    warnings = chart_warnings(chart, values, call)
     try:
         text = _all_manifests(render_chart(chart, values, context), call)
     except RenderError as error:

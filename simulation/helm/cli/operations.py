@@ -54,11 +54,11 @@ def _load(
         return envoy_gateway.gateway_chart(
             call.flag("version"), client.namespace, bool(values)
         ), values
-    chart = chart_argument(reference, call, workspace)
-    for line in chart_warnings(chart, call).splitlines():
+    chart, values = chart_argument(reference, call, workspace), values_arguments(call, workspace)
+    for line in chart_warnings(chart, values, call).splitlines():
         if all(each.text != line for each in session.lines):
             session.print(client.world.now, line, STDERR)
-    return chart, values_arguments(call, workspace)
+    return chart, values
 
 
 @action("plan")

@@ -240,7 +240,8 @@ def get_metadata(client: Client, call: ParsedCommand) -> str:
 def get_all(client: Client, call: ParsedCommand) -> str:
     """Print a release's status, values, hooks, manifest and notes."""
     release = _release(client, call)
-    return format_status(release, client.world.calendar, shows_all=True) + format_notes(release)
+    text = format_status(release, client.world.calendar, shows_chart=True, is_debug=True)
+    return text + format_notes(release)
 
 
 def get_notes(client: Client, call: ParsedCommand) -> str:

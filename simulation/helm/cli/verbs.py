@@ -21,7 +21,7 @@ class Verb(Record):
 
 
 GLOBAL_FLAGS = (
-    "h|help n|namespace= kube-context= kube-as-user= kube-as-group= !debug !kubeconfig= "
+    "h|help n|namespace= kube-context= kube-as-user= kube-as-group= debug !kubeconfig= "
     "!burst-limit= !color= !colour= !content-cache= !kube-apiserver= !kube-ca-file= "
     "!kube-insecure-skip-tls-verify !kube-tls-server-name= !kube-token= !qps= !registry-config= "
     "!repository-cache= !repository-config="
@@ -38,7 +38,7 @@ _CHANGE = (
 )
 _RENDER = (
     f"{_VALUES} {_SOURCE} {_CHANGE} create-namespace description= rollback-on-failure atomic "
-    "take-ownership skip-crds !l|labels= !dependency-update !disable-openapi-validation !enable-dns "
+    "take-ownership skip-crds !l|labels= !dependency-update disable-openapi-validation !enable-dns "
     "!post-renderer= !post-renderer-args= !render-subchart-notes"
 )
 _NAMING = "g|generate-name replace !name-template="
@@ -90,7 +90,7 @@ VERBS = {
     "template": Verb(
         "[NAME] [CHART]", (1, MANY),
         f"{_RENDER} {_NAMING} s|show-only= a|api-versions= kube-version= include-crds is-upgrade skip-tests "
-        "debug !output-dir= !release-name !validate",
+        "!output-dir= !release-name !validate",
         "Render a chart without installing it",
     ),
     "test": Verb("[RELEASE]", (1, 1), "timeout= filter= logs", "Run a release's tests"),

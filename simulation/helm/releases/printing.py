@@ -46,17 +46,24 @@ def format_notes(release: Release) -> str:
     return f"NOTES:\n{release.info.notes.strip()}\n" if release.info.notes else ""
 
 
-def format_release(release: Release, calendar: Calendar, output: str, hides_notes: bool) -> str:
+def format_release(
+    release: Release, calendar: Calendar, output: str, hides_notes: bool, is_debug: bool
+) -> str:
     """Return what install and upgrade print."""
     if output in ("json", "yaml"):
         return format_records(release_json(release), output)
-    return format_status(release, calendar) + ("" if hides_notes else format_notes(release))
+    status = format_status(release, calendar, is_debug=is_debug)
+    return status + ("" if hides_notes else format_notes(release))
 
 
 def format_status(
-    release: Release, calendar: Calendar, resources: str = "", shows_all: bool = False
+    release: Release,
+    calendar: Calendar,
+    resources: str = "",
+    shows_chart: bool = False,
+    is_debug: bool = False,
 ) -> str:
-    """Return a revision's status, without its notes."""
+    """Return a revision's status, without its notes. `is_debug` adds its values and manifests."""
     rows = {
         "NAME": release.name,
         "LAST DEPLOYED": format_time(calendar, release.info.last_deployed),
@@ -64,15 +71,15 @@ def format_status(
         "STATUS": release.status,
         "REVISION": str(release.revision),
     }
-    if shows_all:
+    if shows_chart:
         fields = {"CHART": "name", "VERSION": "version", "APP_VERSION": "appVersion"}
         rows |= {label: release.chart_field(name) for label, name in fields.items()}
     text = format_fields(rows | {"DESCRIPTION": release.info.description})
     text += (f"RESOURCES:\n{resources}\n" if resources else "") + _format_tests(release, calendar)
-    if shows_all:
+    if is_debug:
         text += f"USER-SUPPLIED VALUES:\n{format_yaml(release.config or None)}\n"
         text += f"COMPUTED VALUES:\n{format_yaml(computed_values(release))}\n"
-    if shows_all or release.info.description == DRY_RUN:
+    if is_debug or release.info.description == DRY_RUN:
         text += f"HOOKS:\n{format_hooks(release)}MANIFEST:\n{release.manifest}\n"
     return text
 

@@ -92,7 +92,8 @@ def announce(run: Run, text: str) -> Step:
 def show_release(run: Run, release: Release) -> Step:
     """Return a step that prints a revision."""
     output, calendar = run.call.flag("output"), run.client.world.calendar
-    return show(format_release(release, calendar, output, run.call.bool_flag("hide-notes")))
+    hides_notes, is_debug = map(run.call.bool_flag, ("hide-notes", "debug"))
+    return show(format_release(release, calendar, output, hides_notes, is_debug))
 
 
 def show_dry_run(run: Run, release: Release) -> Step:

@@ -32,7 +32,8 @@ def _test(run: Run, name: str) -> Outcome:
 @action("report-tests")
 def _report(run: Run, name: str, revision: int) -> Outcome:
     release = run.client.recall(name, revision)
-    steps = [show(format_status(release, run.client.world.calendar))]
+    is_debug = run.call.bool_flag("debug")
+    steps = [show(format_status(release, run.client.world.calendar, is_debug=is_debug))]
     if run.call.bool_flag("logs"):
         pods = [each for each in release.hooks if "test" in each.events and each.kind == "Pod"]
         pods.sort(key=lambda each: (each.weight, each.name))

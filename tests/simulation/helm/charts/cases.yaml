@@ -30,6 +30,9 @@ values:
     - helm template c --set count=1000000,version=1.10,flag=False,zip=007,minus=-5,empty=
     - helm template c --set image.tag=null,ports=null,unset=null,new=null,image.new=null
     - helm template c --set image=text --set count.a=1 2> /dev/null
+    - helm template c --set count.a=1
+    - helm template c --set ports.a=1
+    - helm template c --set image.tag.a=1
     - helm template c --set-string count=5,flag=true,image.tag=null --set count=6
     - helm template c --set 'ports={1,b,true},a[1].b=1,a[0].c[1][1]=x,k\.e\,y=v\,w'
     - helm template c --set 'ports[1]=8080' -f one.yaml
@@ -174,6 +177,31 @@ subcharts:
     - helm template c/charts/common
     - helm template missing
     - helm lint missing
+
+formats:
+  files:
+    v1/Chart.yaml: "{apiVersion: v1, name: v1, version: 1.0.0}"
+    v1/requirements.yaml: "dependencies: [{name: d, version: 1.0.0, condition: wanted, alias: e}]"
+    v1/templates/a.yaml: "files: {{ len .Files }}"
+    v1/charts/d/templates/a.yaml: "a: 1"
+    v2/requirements.yaml: "dependencies: []"
+    v2/templates/a.yaml: "files: {{ len .Files }}"
+    v9/Chart.yaml: "{apiVersion: v9, name: v9, version: 1.0.0}"
+    cut/templates/a.yaml: 'a: {{ trunc 4 "한글" }}{{ .Values.rest }}'
+    tables/values.yaml: "a: {b: {c: 1}}"
+    tables/templates/a.yaml: "a: 1"
+    tables/charts/d/templates/a.yaml: "a: 2"
+  lines:
+    - helm template v1
+    - helm template v1 --set wanted=false
+    - helm template v2
+    - helm template v9
+    - helm template cut
+    - helm template cut --set rest=abc
+    - helm template tables --set a.b=1
+    - helm template tables --set global=1
+    - helm template tables --set global.a.b=1,d.global.a=1
+    - helm template tables --set global.a=1,d.global.a.b=1
 
 mistakes:
   files:

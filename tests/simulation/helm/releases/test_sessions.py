@@ -238,3 +238,25 @@ def test_a_value_that_breaks_the_schema_fails_as_a_server_side_apply(
     assert expected in typed(lab, f"helm install q ./q --set '{value}'").stderr
     assert typed(lab, "helm upgrade q ./q --reset-values").stderr == ""
     assert expected in typed(lab, f"helm upgrade q ./q --set '{value}'").stderr
+
+
+def test_debug_prints_the_values_and_the_manifest() -> None:
+    lab = a_lab()
+    typed(lab, "helm create q")
+
+    for command in ("install --dry-run=client", "install", "upgrade"):
+        printed = typed(lab, f"helm {command} q ./q --debug --set replicaCount=2").stdout
+
+        assert "USER-SUPPLIED VALUES:\nreplicaCount: 2\n\nCOMPUTED VALUES:\n" in printed
+        assert "\nMANIFEST:\n---\n" in printed
+    assert typed(lab, "helm status q --debug").status == 0
+
+
+def test_an_install_warns_once_about_a_map_in_place_of_a_plain_value() -> None:
+    lab = a_lab()
+    typed(lab, "helm create q")
+
+    result = typed(lab, "helm install q ./q --set replicaCount.a=1 --dry-run=client")
+
+    warning = "warning: skipped value for q.replicaCount: Not a table."
+    assert result.stderr == f'level=INFO msg="{warning}"\n'
