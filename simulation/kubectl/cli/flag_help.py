@@ -120,7 +120,6 @@ prune: Delete previously applied resources that are no longer in the manifests.
 quiet: Print less, or only set the exit code.
 raw: Send a request to this API server path.
 config view raw: Include certificates and passwords.
-record: Record this command as the change cause.
 recursive: Also read manifests from subdirectories.
 explain recursive: List all nested fields, without descriptions.
 replicas=1: The desired number of pods.

@@ -42,6 +42,7 @@ IGNORED_FLAGS: dict[str, str] = {
     "apply wait": ONLY_WITH_FORCE,
     "auth whoami show-managed-fields": NO_MANAGED_FIELDS,
     "auth can-i subresource": "it becomes part of the access review",
+    "cluster-info dump show-managed-fields": NO_MANAGED_FIELDS,
     "config view flatten": "the certificates are not in files",
     "config view merge": "there is one file",
     "config view show-managed-fields": NO_MANAGED_FIELDS,

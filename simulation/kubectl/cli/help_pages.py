@@ -108,7 +108,7 @@ def _format_commands(verbs: list[str], width: int) -> str:
 
 def _format_options(verb: str) -> str:
     return "Options:\n" + "\n".join(
-        format_flag_help(verb, word) for word in sorted(VERBS[verb].split())
+        format_flag_help(verb, word) for word in sorted(VERBS[verb].split()) if word != "record"
     )
 
 

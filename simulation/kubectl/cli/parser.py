@@ -315,9 +315,10 @@ def _parse_flag(words: list[str], known_flags: FlagSet, flags: Flags, verb: str)
 
 def _parse_long_flag(words: list[str], known_flags: FlagSet, flags: Flags, verb: str) -> None:
     name, equals, value = words.pop(0).partition("=")
-    if name not in known_flags:
+    # kubectl also takes underscores between a flag's words.
+    if name.replace("_", "-") not in known_flags:
         raise flag_error(f"unknown flag: {name}", verb)
-    long_name, flag_type = known_flags[name]
+    long_name, flag_type = known_flags[name.replace("_", "-")]
     if not equals:
         if flag_type == "switch":
             value = "true"

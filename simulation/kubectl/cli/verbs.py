@@ -18,21 +18,21 @@ CREATE_FLAGS = f"{GENERATOR_FLAGS} {VALIDATE_FLAG}"
 RUN_FLAGS = (
     "image= port= labels:l= env=* command restart= expose annotations=* rm quiet:q stdin:i tty:t"
 )
-SET_FLAGS = f"{FILENAME_FLAGS} {DRY_RUN_FLAGS} {PRINT_FLAGS} selector:l= all local record"
+SET_FLAGS = f"{FILENAME_FLAGS} {DRY_RUN_FLAGS} {PRINT_FLAGS} selector:l= all local"
 
 VERBS: dict[str, str] = {
     "annotate": LABEL_FLAGS,
     "api-resources": "namespaced=? api-group= verbs=* no-headers output:o= sort-by= cached categories=*",
     "api-versions": "",
-    "apply": f"{FILENAME_FLAGS} {DRY_RUN_FLAGS} {PRINT_FLAGS} {VALIDATE_FLAG} openapi-patch=? subresource= selector:l= prune force server-side wait=? force-conflicts all timeout= cascade= overwrite=? grace-period= prune-allowlist=* applyset= create-annotation",
+    "apply": f"{FILENAME_FLAGS} {DRY_RUN_FLAGS} {PRINT_FLAGS} {VALIDATE_FLAG} openapi-patch=? subresource= selector:l= prune force server-side wait=? force-conflicts all timeout= cascade= overwrite=? grace-period= prune-allowlist=* applyset= create-annotation record",
     "attach": "detach-keys= container:c= stdin:i tty:t quiet:q pod-running-timeout=",
     "auth": "",
     "auth can-i": "all-namespaces:A list quiet:q subresource= no-headers",
     "auth reconcile": f"{FILENAME_FLAGS} {PRINT_FLAGS} dry-run= remove-extra-permissions remove-extra-subjects",
     "auth whoami": PRINT_FLAGS,
-    "autoscale": f"{GENERATOR_FLAGS} {FILENAME_FLAGS} min= max= cpu-percent= cpu= memory= name=",
+    "autoscale": f"{GENERATOR_FLAGS} {FILENAME_FLAGS} min= max= cpu-percent= cpu= memory= name= record",
     "cluster-info": "",
-    "cluster-info dump": "all-namespaces:A namespaces=* output-directory= output:o= pod-running-timeout=",
+    "cluster-info dump": f"all-namespaces:A namespaces=* output-directory= {PRINT_FLAGS} pod-running-timeout=",
     "completion": "",
     "config": "",
     "config current-context": "",
@@ -55,7 +55,7 @@ VERBS: dict[str, str] = {
     "certificate deny": f"{FILENAME_FLAGS} force {PRINT_FLAGS}",
     "cordon": "dry-run= selector:l=",
     "cp": "container:c= no-preserve retries=",
-    "create": f"{FILENAME_FLAGS} {CREATE_FLAGS} edit raw= windows-line-endings selector:l=",
+    "create": f"{FILENAME_FLAGS} {CREATE_FLAGS} edit raw= windows-line-endings selector:l= record",
     "create clusterrole": f"{CREATE_FLAGS} verb=* resource=* resource-name=* non-resource-url=* aggregation-rule=*",
     "create clusterrolebinding": f"{CREATE_FLAGS} clusterrole= user=* group=* serviceaccount=*",
     "create configmap": f"{CREATE_FLAGS} from-literal=* from-file=* from-env-file=* append-hash",
@@ -83,7 +83,7 @@ VERBS: dict[str, str] = {
     "events": f"all-namespaces:A for= types=* watch:w no-headers {PRINT_FLAGS} chunk-size=",
     "exec": "container:c= stdin:i tty:t quiet:q filename:f=* pod-running-timeout=",
     "explain": "recursive:R api-version= output:o=",
-    "expose": f"{GENERATOR_FLAGS} {FILENAME_FLAGS} name= port= target-port= protocol= type= selector= cluster-ip= labels:l= external-ip= load-balancer-ip= session-affinity= overrides= override-type=",
+    "expose": f"{GENERATOR_FLAGS} {FILENAME_FLAGS} name= port= target-port= protocol= type= selector= cluster-ip= labels:l= external-ip= load-balancer-ip= session-affinity= overrides= override-type= record",
     "get": f"{GET_PRINT_FLAGS} selector:l= all-namespaces:A field-selector= {FILENAME_FLAGS} watch:w watch-only ignore-not-found chunk-size= "
     "output-watch-events raw= subresource= server-print=?",
     "kustomize": "output:o= enable-helm load-restrictor= as-current-user enable-alpha-plugins env:e=* helm-api-versions=* helm-command= helm-debug helm-kube-version= mount=* network network-name=",
@@ -103,14 +103,14 @@ VERBS: dict[str, str] = {
     "rollout resume": f"{FILENAME_FLAGS} selector:l= field-manager= {PRINT_FLAGS}",
     "rollout status": f"{FILENAME_FLAGS} watch:w=? timeout= revision= selector:l=",
     "rollout undo": f"{FILENAME_FLAGS} to-revision= dry-run= selector:l= {PRINT_FLAGS}",
-    "run": f"{GENERATOR_FLAGS} {RUN_FLAGS} detach-keys= {FILENAME_FLAGS} overrides= attach leave-stdin-open image-pull-policy= override-type= pod-running-timeout= privileged grace-period= force timeout= wait cascade=",
+    "run": f"{GENERATOR_FLAGS} {RUN_FLAGS} detach-keys= {FILENAME_FLAGS} overrides= attach leave-stdin-open image-pull-policy= override-type= pod-running-timeout= privileged grace-period= force timeout= wait cascade= record",
     "scale": f"{FILENAME_FLAGS} replicas= current-replicas= selector:l= all timeout= {PRINT_FLAGS} dry-run= record resource-version=",
     "set": "",
     "set env": f"{SET_FLAGS} containers:c= env:e=* from= keys=* prefix= list resolve overwrite=?",
-    "set image": SET_FLAGS,
-    "set resources": f"{SET_FLAGS} containers:c= limits= requests=",
-    "set selector": f"{SET_FLAGS} resource-version=",
-    "set serviceaccount": SET_FLAGS,
+    "set image": f"{SET_FLAGS} record",
+    "set resources": f"{SET_FLAGS} containers:c= limits= requests= record",
+    "set selector": f"{SET_FLAGS} resource-version= record",
+    "set serviceaccount": f"{SET_FLAGS} record",
     "set subject": f"{SET_FLAGS} user=* group=* serviceaccount=*",
     "taint": f"{DRY_RUN_FLAGS} {PRINT_FLAGS} {VALIDATE_FLAG} selector:l= all overwrite",
     "top": "",

@@ -10,6 +10,7 @@ import msgspec
 
 from simulation.formats.jsonpath import compact_json
 from simulation.kube.api.patches.patcher import apply_patch
+from simulation.kube.api.patches.typed_patch import check_typed_patch
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.registry.dry_run import dry_run
 from simulation.kube.api.rest.mutations import is_generated
@@ -46,7 +47,9 @@ from simulation.kubectl.cmd.util.strategic_patch import (
 )
 from simulation.kubectl.cmd.util.subresource import parse_subresource, subresource_replace_patch
 from simulation.kubectl.cmd.util.writes import (
+    CHANGE_CAUSE,
     USER_REQUEST_REASON,
+    change_cause,
     format_write_result,
     make_merge_patch,
     plan_patch,
@@ -131,13 +134,30 @@ def _visit_manifest(
     world: World, session: Session, call: ParsedCommand, manifest: Manifest, plan: Any
 ) -> None:
     try:
-        plan(world, session, call, apply_validate_flag(world, session, call, manifest))
+        manifest = apply_validate_flag(world, session, call, manifest)
+        plan(world, session, call, _with_change_cause(world, session, call, manifest))
     except RejectedError as error:
         session.problems += error.problems
         lines = [error.text, *format_problem_locations(error.problems)]
         session.defer_error(len(session.planned_writes), "\n".join(lines))
     except CommandError as problem:
         session.defer_error(len(session.planned_writes), problem.text)
+
+
+def _with_change_cause(
+    world: World, session: Session, call: ParsedCommand, manifest: Manifest
+) -> Manifest:
+    """Add the annotation for --record. It becomes part of what was last applied, so the next apply removes it."""
+    content = manifest.document.content
+    annotations = content["metadata"].get("annotations") or {}
+    if not (call.bool_flag("record") and world.records_commands and isinstance(annotations, dict)):
+        return manifest
+    meta = {
+        **content["metadata"],
+        "annotations": {**annotations, CHANGE_CAUSE: change_cause(session)},
+    }
+    document = msgspec.structs.replace(manifest.document, content={**content, "metadata": meta})
+    return msgspec.structs.replace(manifest, document=document)
 
 
 def _create_one(world: World, session: Session, call: ParsedCommand, manifest: Manifest) -> None:
@@ -252,7 +272,7 @@ def _apply_one(world: World, session: Session, call: ParsedCommand, manifest: Ma
     patch, document = compute_apply_patch(world, manifest, live), manifest.document
     is_sent = bool(patch.body) or _has_omitted_value(manifest)
     # A client-side dry run can't detect that nothing would change.
-    if not is_sent and call.dry_run != "client" and not call.bool_flag("record"):
+    if not is_sent and call.dry_run != "client":
         result = format_write_result(world, session, call, manifest.resource, live, "unchanged")
         session.print_after_writes(world.now, result)
         return
@@ -358,7 +378,6 @@ def _apply_server_side(
     _require_name(manifest)
     live = lookup_by_key(world, manifest.resource.kind, manifest.key)
     operation = "serverside-applied"
-    context = f'error when applying patch to "{manifest.document.file}"'
     if parse_subresource(call):
         live = live or get_by_name(world, call, manifest.resource, manifest.name)
     manager = call.flag("field-manager") or "kubectl"
@@ -372,6 +391,10 @@ def _apply_server_side(
         force,
         migrate=True,
     )
+    if patch.subresource != "scale" and (
+        refused := check_typed_patch(manifest.resource.kind, patch)
+    ):
+        raise rejection_error(refused, "", manifest.document)
     planned_object = _after_planned_writes(world, session, manifest, live)
     if live is None and planned_object is not None:
         session.plan_write(
@@ -386,7 +409,7 @@ def _apply_server_side(
         obj = admit_manifest(world, manifest.resource, manifest.document, "")
         plan_write(world, session, call, "patch", manifest.resource, obj, operation, patch=patch)
         return
-    plan_patch(world, session, call, live, patch, operation, operation, context, manifest.document)
+    plan_patch(world, session, call, live, patch, operation, operation, "", manifest.document)
 
 
 def compute_apply_patch(

@@ -14,7 +14,7 @@ from simulation.kube.objects.kinds import KINDS
 Shape = str | Json
 """The name of a built-in type, or a custom kind's schema."""
 
-KEY_DEFAULTS = {"protocol": "TCP"}
+KEY_DEFAULTS = {"name": "", "protocol": "TCP"}
 """Default values for the key fields of built-in lists."""
 
 

@@ -101,7 +101,7 @@ def _as_create(cluster: RegistryCluster, write: Write) -> Write | Refused:
         reason = f"uid mismatch: the provided object specified uid {uid}, and no existing object was found"
         return conflict(KINDS[kind].qualified_plural, write.object.metadata.name, reason)
     obj = run_within_budget(
-        lambda: check_typed_patch(write.object, patch)
+        lambda: check_typed_patch(kind, patch)
         or decode_new_object(
             cluster, kind, patch.body if patch.strict else drop_unknown_fields(kind, patch.body)[0]
         )
@@ -241,7 +241,7 @@ def _apply_client_patch(
         return check_version(current, patch.body) or patch_subresource(cluster, current, patch), ()
     merged = (
         _check_put(current, patch)
-        or check_typed_patch(current, patch)
+        or check_typed_patch(kind_of(current), patch)
         or merge_patch(cluster, current, patch)
     )
     if isinstance(merged, Refused):

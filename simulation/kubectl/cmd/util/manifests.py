@@ -449,7 +449,8 @@ def apply_validate_flag(
             f'version "{version.rpartition("/")[2]}" cannot be handled as a {manifest.resource.kind}: no kind '
             f'"{kind}" is registered for version "{version}" in scheme "pkg/api/legacyscheme/scheme.go:30"'
         )
-    if not VALIDATION_MODES[mode]:
+    # A server-side apply always refuses unknown fields.
+    if not VALIDATION_MODES[mode] or call.bool_flag("server-side"):
         return manifest
     warn = VALIDATION_MODES[mode] == "warn"
     content, warnings = drop_unknown_fields(manifest.resource.kind, manifest.document.content, warn)

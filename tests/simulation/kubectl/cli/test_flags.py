@@ -242,3 +242,28 @@ def test_record_notes_the_line_as_the_cause_of_the_revision():
     assert (
         "2         kubectl set image deploy/web web=shop.local/web:1.5 --record=true\n" in history
     )
+
+
+@pytest.mark.parametrize(
+    ("line", "target"),
+    [
+        ("apply --filename=cm.yaml", "-f cm.yaml"),
+        ("apply --filename=cm.yaml --server-side=true", "-f cm.yaml"),
+        ("create --filename=cm.yaml", "-f cm.yaml"),
+        ("expose deploy web --name=b --port=80", "service b"),
+        ("autoscale deploy web --max=3", "hpa web"),
+        ("run b --image=nginx", "pod b"),
+    ],
+)
+def test_a_command_that_creates_an_object_can_record_itself(line, target):
+    lab = a_lab()
+
+    typed(lab, f"kubectl {line} --record", FILES)
+
+    path = "{.metadata.annotations.kubernetes\\.io/change-cause}"
+    cause = typed(lab, f"kubectl get {target} -o jsonpath='{path}'", FILES).stdout
+    assert cause.strip() == f"kubectl {line} --record=true"
+
+
+def test_a_flag_can_have_underscores():
+    assert typed(a_lab(), "kubectl get pods --all_namespaces").stdout.startswith("NAMESPACE")
