@@ -144,8 +144,10 @@ def run_read_only(infra: Infrastructure, words: tuple[str, ...]) -> ReadResult:
     """Run a read-only command and return its output."""
     try:
         call = parse(words)
-        if call.verb == "exec" and not call.bool_flag("detach"):
-            output = lifecycle.exec_result(infra, get_server(infra, call), call)
+        # Only an invocation knows the working directory, where an env file is.
+        if call.verb == "exec" and not call.bool_flag("detach") and "env-file" not in call.flags:
+            server, env = get_server(infra, call), call.flag_values("env")
+            output = lifecycle.exec_result(infra, server, call, env)
             return ReadResult(output.stdout, output.stderr, output.exit_code, output.waits)
         if needs_invocation(call):
             return ReadResult(needs_invocation=True)

@@ -15,6 +15,7 @@ _CONTAINER_FLAGS = """\
   --rm                    Remove the container when it exits
   -p, --publish list      Forward a server port to a container port: 8080:80
   -e, --env list          Set an environment variable: NAME=value
+  --env-file list         Read environment variables from a file
   -v, --volume list       Mount a volume: data:/var/lib/data
   -m, --memory bytes      Memory limit, such as 256m. Exceeding it kills the container
   --cpus decimal          CPU limit, such as 0.5
@@ -46,7 +47,7 @@ _CONTAINER_FLAGS = """\
 ~ --privileged, --runtime string, --security-opt list, --shm-size bytes, --stop-signal string, --stop-timeout int
 ~ --storage-opt list, --sysctl map, --tmpfs list, --ulimit ulimit, --use-api-socket
 ~ --userns string, --uts string, --volume-driver string
-! --cpu-period int, --cpu-quota int, --cpuset-cpus string, --env-file list, --health-cmd string
+! --cpu-period int, --cpu-quota int, --cpuset-cpus string, --health-cmd string
 ! --label-file list, --mount mount, --oom-kill-disable, -P, --publish-all, --read-only, --volumes-from list
 """
 
@@ -106,10 +107,10 @@ Run a command in a running container
   -t, --tty              Allocate a TTY
   -d, --detach           Run in the background
   -e, --env list         Set an environment variable: NAME=value
+  --env-file list        Read environment variables from a file
   -w, --workdir string   The working directory in the container
   -u, --user string      The user to run as. File permissions aren't checked
 ~ --detach-keys string, --privileged
-! --env-file list
 
 = history [OPTIONS] IMAGE
 List an image's layers, newest first

@@ -14,8 +14,10 @@ from simulation.docker.parser import ParsedCommand
 from simulation.kernel.units import Duration
 from simulation.machines.engine_state import Container, EngineState, ImageOperation
 from simulation.machines.machine import WORKSTATION, Machine
+from simulation.shell.coreutils.exec_context import resolve_path
 from simulation.shell.streams import STDERR, STDOUT
 
+HOME = "/home/lab"
 PROGRESS = "progress"
 """Progress output of a build or pull. Docker prints it to stderr, but it isn't an error."""
 
@@ -61,6 +63,11 @@ class Task:
         assert self.step is not None, "no step is being taken"
         self.queue_next(self.step)
         return pause
+
+    def home_relative(self, path: str) -> str:
+        """Return a path relative to the home directory, which is how the lab stores files."""
+        absolute = resolve_path(self.invocation.folder or HOME, path).rstrip("/")
+        return "" if absolute == HOME else absolute.removeprefix(f"{HOME}/")
 
     def container(self, ref: str) -> Container:
         """Return a container by name or ID prefix. Raise DockerError if there is no match."""

@@ -70,6 +70,8 @@ NUMBER = r"(?:0|[1-9]\d{0,3})"
 VERSION = re.compile(rf"(v?)({NUMBER}(?:\.{NUMBER}){{0,2}})")
 PLAUSIBLE_STEPS = (2, 4, 6)
 """How far a major, minor or patch version can be beyond the newest known one and be assumed to exist."""
+MAINTAINED_SERIES = 4
+"""How many of the newest minor versions can still get patch releases."""
 IMPOSSIBLE_STEP = 20
 """A version that is this far beyond every known one is a typo."""
 
@@ -200,6 +202,8 @@ def _is_plausibly_newer(ranges: list[list[tuple[int, int]]], numbers: list[int])
     # A project that has kept its first major version for years, like nginx, won't soon have another.
     has_many_majors = major - min(bounds[0][0] for bounds in ranges) >= 4
     limits[0] = (major, limits[0][1] if has_many_majors else major)
+    if len(newest) > 1 and len(numbers) > 1 and numbers[0] == major:
+        limits[1] = (newest[1][1] - MAINTAINED_SERIES + 1 if numbers[2:] else 0, limits[1][1])
     return _contains(limits, numbers)
 
 

@@ -18,7 +18,7 @@ from simulation.shell.errors import CommandError, NotSimulatedError
 from simulation.shell.host import CommandResult, to_result
 from simulation.shell.interpreter import TIMED_OUT_MARKER, Builtin, ControlFlow, Env, TimedOut
 from simulation.shell.intervals import parse_interval
-from simulation.shell.options import read_options
+from simulation.shell.options import FROM_ARGUMENT, FROM_STDIN, read_invocation
 from simulation.shell.parser import ASSIGNMENT
 from simulation.shell.streams import STDERR, STDOUT, Input, Streams
 
@@ -27,14 +27,11 @@ SIGNALS = {"0": "EXIT", "15": "TERM"}
 
 
 def _sh(name: str, shell: ScriptShell, words: list[str], streams: Streams) -> int:
-    options, has_command_string, rest = read_options("", words)
-    rest = rest[1:] if rest[:1] == ["--"] else rest
-    if has_command_string and not rest:
-        raise CommandError(f"{name}: -c requires an argument", 2)
-    if has_command_string:
+    options, source, rest = read_invocation(name, words)
+    if source == FROM_ARGUMENT:
         return run_script(shell, name, rest[0], rest[1:] or [name], options, streams)
-    if not rest:
-        return run_script(shell, name, streams.stdin.rest(), [name], options, streams)
+    if source == FROM_STDIN:
+        return run_script(shell, name, streams.stdin.rest(), [name, *rest], options, streams)
     text = shell.query_host(lambda: shell.host.read(rest[0], is_optional=True))
     if text is not None:
         return run_script(shell, name, text, rest, options, streams)

@@ -32,12 +32,10 @@ from simulation.kernel.units import MILLISECOND, SECOND, Duration
 from simulation.machines import disk
 from simulation.machines.engine_state import Image, ImageOperation, LayerProgress, digest
 from simulation.machines.links import INTERNET
-from simulation.shell.coreutils.exec_context import resolve_path
 from simulation.shell.streams import STDERR
 
 EXPORT_TIME: Duration = 100 * MILLISECOND
 DOCKERFILE = "Dockerfile"
-HOME = "/home/lab"
 CONTEXT_LINES = 2
 """The number of Dockerfile lines to show before and after a failed instruction."""
 CONTEXT_STEP, EXPORT_STEP = -1, -2
@@ -218,18 +216,12 @@ def export_image(task: Task) -> Duration:
 # --- inputs
 
 
-def _home_relative(task: Task, path: str) -> str:
-    """Return a path relative to the home directory, which is how the lab stores files."""
-    absolute = resolve_path(task.invocation.folder or HOME, path).rstrip("/")
-    return "" if absolute == HOME else absolute.removeprefix(f"{HOME}/")
-
-
 def _context(task: Task) -> dict[str, str]:
     """Return the files of the build context, by their paths in it."""
     path = task.call.args[0]
     if "://" in path or path == "-":
         raise not_simulated_error(phrase("remote-build"), "docker build .")
-    directory, files = _home_relative(task, path), task.infra.outside.files
+    directory, files = task.home_relative(path), task.infra.outside.files
     prefix = f"{directory}/" if directory else ""
     context_files = {
         name.removeprefix(prefix): text
@@ -258,9 +250,7 @@ def _plan(task: Task) -> BuildPlan:
 def _read_dockerfile(task: Task) -> str:
     name, context = task.call.flag("file"), _context(task)
     text = (
-        task.infra.outside.files.get(_home_relative(task, name))
-        if name
-        else context.get(DOCKERFILE)
+        task.infra.outside.files.get(task.home_relative(name)) if name else context.get(DOCKERFILE)
     )
     if text is None:
         raise DockerfileError(
@@ -297,7 +287,7 @@ def _stage_of(task: Task, source: int | str) -> Stage:
 def _origin(task: Task, stage: StagePlan, name: str) -> CopySource:
     if not name:
         files = without_ignored(_context(task))
-        directory = _home_relative(task, task.call.args[0])
+        directory = task.home_relative(task.call.args[0])
         executables = set(task.infra.outside.executables or ())
         scripts = (path for path, text in files.items() if is_script(path, text))
         not_executable = (

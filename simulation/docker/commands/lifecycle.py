@@ -12,6 +12,7 @@ from simulation.containers.registry import familiar_name
 from simulation.containers.runtime import SIGKILL_EXIT_CODE
 from simulation.containers.signals import signal_name
 from simulation.docker.commands.container_info import format_logs, last_lines
+from simulation.docker.commands.environment import variables
 from simulation.docker.commands.network import requested_endpoints
 from simulation.docker.commands.run_options import build_spec, run_error, validate_options
 from simulation.docker.invocation import PROGRESS, Task
@@ -38,7 +39,7 @@ STOP_SIGNALS = ("INT", "QUIT", "TERM")
 def run(task: Task) -> Duration:
     """Validate the options and pull the image if necessary. Later steps create and start the container."""
     _refuse_interactive_shell(task)
-    validate_options(task.machine, task.call)
+    validate_options(task)
     if parse_reference(task.call.args[0]) is None:
         raise run_error(task.call, invalid_reference_message(task.call.args[0]))
     if find_image(task.machine, task.call.args[0]) is None:
@@ -336,7 +337,7 @@ def rename(task: Task, ref: str, name: str) -> Duration:
 
 def execute(task: Task, ref: str) -> Duration:
     """Run `docker exec` and print its output."""
-    output = exec_result(task.infra, task.machine, task.call)
+    output = exec_result(task.infra, task.machine, task.call, variables(task))
     if output.stdout and not task.call.bool_flag("detach"):
         task.print(output.stdout.removesuffix("\n"))
     if output.stderr and not task.call.bool_flag("detach"):
@@ -345,7 +346,9 @@ def execute(task: Task, ref: str) -> Duration:
     return 0
 
 
-def exec_result(infra: Infrastructure, machine: Machine, call: ParsedCommand) -> Output:
+def exec_result(
+    infra: Infrastructure, machine: Machine, call: ParsedCommand, env: tuple[str, ...]
+) -> Output:
     """Run a command in a container. Raise DockerError if it can't run."""
     ref, words = call.args[0], call.args[1:]
     container = get_container(machine, ref)
@@ -356,7 +359,7 @@ def exec_result(infra: Infrastructure, machine: Machine, call: ParsedCommand) ->
         raise DockerError(f"Error response from daemon: {text}")
     request = ExecRequest(
         words,
-        call.flag_values("env"),
+        env,
         call.flag("workdir"),
         call.bool_flag("interactive"),
         call.bool_flag("tty"),

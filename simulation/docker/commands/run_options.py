@@ -5,13 +5,12 @@ import re
 from msgspec import UNSET
 
 from simulation.docker import formatter
-from simulation.docker.commands import network
+from simulation.docker.commands import environment, network
 from simulation.docker.invocation import Task
 from simulation.docker.parser import DockerError, ParsedCommand, not_simulated_error
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import MIB
 from simulation.machines.engine_state import ContainerSpec, Image
-from simulation.machines.machine import Machine
 
 NAME = re.compile(r"[a-zA-Z0-9][a-zA-Z0-9_.-]+")
 MEMORY_MIN = 6 * MIB
@@ -28,10 +27,12 @@ def run_error(call: ParsedCommand, text: str, exit_code: int = 125) -> DockerErr
     return DockerError(f"docker: {text}\n\nRun 'docker run --help' for more information", exit_code)
 
 
-def validate_options(machine: Machine, call: ParsedCommand) -> None:
+def validate_options(task: Task) -> None:
     """Raise DockerError if the options are invalid, before any image is pulled."""
+    machine, call = task.machine, task.call
     network.refuse_unsupported_modes(call)
     try:
+        environment.variables(task)
         network.requested_endpoints(machine, call)
         network.requested_hosts(call)
         network.requested_links(machine, call)
@@ -87,7 +88,7 @@ def build_spec(task: Task, image: Image) -> ContainerSpec:
         call.args[0],
         call.args[1:],
         _entrypoint(call),
-        tuple(each for each in call.flag_values("env") if "=" in each),
+        environment.variables(task),
         call.flag("workdir"),
         _ports(task, image),
         tuple(_volume(task, each) for each in call.flag_values("volume")),

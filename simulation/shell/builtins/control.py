@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from simulation.shell.errors import CommandError
 from simulation.shell.interpreter import Builtin, ControlFlow, Interpreter
-from simulation.shell.options import read_options
+from simulation.shell.options import FROM_ARGUMENT, FROM_STDIN, read_invocation, read_options
 from simulation.shell.streams import Streams
 
 
@@ -34,23 +34,21 @@ def evaluate(shell: Interpreter, words: list[str], streams: Streams) -> int:
 
 
 def bash(shell: Interpreter, words: list[str], streams: Streams) -> int:
-    """Run `bash -c TEXT` or `bash FILE`. An interactive bash just stays in the current shell."""
-    options, has_command_string, rest = read_options("", words)
-    rest = rest[1:] if rest[:1] == ["--"] else rest
-    if not rest and not streams.stdin.is_given:
+    """Run `bash -c TEXT`, `bash -s` or `bash FILE`. An interactive bash just stays in the current shell."""
+    options, source, rest = read_invocation("bash", words)
+    if source == FROM_STDIN and not streams.stdin.is_given:
         return 0
     text: str | None
-    if not rest:
-        text = streams.stdin.rest()
-    elif has_command_string:
-        text = rest[0]
+    if source == FROM_STDIN:
+        text, arguments = streams.stdin.rest(), rest
+    elif source == FROM_ARGUMENT:
+        # The word after the command string is $0.
+        text, arguments = rest[0], rest[2:]
     else:
-        text = shell.read(rest[0])
+        text, arguments = shell.read(rest[0]), rest[1:]
     if text is None:
         streams.err.write(f"bash: {rest[0]}: No such file or directory\n")
         return 127
-    # With -c, the word after the command string is $0.
-    arguments = rest[2:] if has_command_string else rest[1:]
     with shell.context(options=options, is_tested=False, is_script=True):
         return shell.run_in_subshell(lambda: _run_with_arguments(shell, text, arguments, streams))
 

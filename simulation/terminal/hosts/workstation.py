@@ -42,6 +42,13 @@ DEFAULT_ENV = {
     "SHELL": "/bin/bash",
     "USER": "learner",
 }
+SYSTEM_FILES = {
+    "/etc/hostname": "lab\n",
+    "/etc/hosts": "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n",
+    "/etc/os-release": 'PRETTY_NAME="Debian GNU/Linux"\nNAME="Debian GNU/Linux"\nID=debian\n',
+    "/etc/passwd": f"root:x:0:0:root:/root:/bin/bash\nlearner:x:1000:1000::{HOME_DIR}:/bin/bash\n",
+}
+"""Files that every workstation has. The lab only stores one after it's changed."""
 FILE_UTILITIES = ("ls", *fileops.PROGRAMS)
 INFO_COMMANDS = ("date", "hostname", "whoami")
 NON_FILTERS = (*FILE_UTILITIES, *INFO_COMMANDS, "chmod", "helm", "openssl", "sleep")
@@ -189,6 +196,7 @@ class Workstation:
     def texts(self) -> Mapping[str, str]:
         """Return the content of all files, by home-relative name."""
         return {
+            **SYSTEM_FILES,
             **self.world.outside.files,
             **{name: text for name, text in self.attached_files.items() if name != "-"},
         }

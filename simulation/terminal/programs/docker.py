@@ -14,6 +14,7 @@ from simulation.kube.world import World
 from simulation.shell.output import Output
 from simulation.terminal.limits import REQUESTS_MAX
 from simulation.terminal.programs.docker_network import trace_docker_request
+from simulation.terminal.programs.hosts_file import HOSTS_FILE, with_hosts_entry
 from simulation.terminal.world import TerminalWorld
 
 WATCHED = "watched"
@@ -44,6 +45,7 @@ def run_read_only(world: World, words: list[str]) -> Output:
 def send_request(world: TerminalWorld, request: Request) -> Trace:
     """Send a request from the workstation of a Docker lab."""
     repeats = world.sessions.repeats
+    request = with_hosts_entry(request, world.outside.files.get(HOSTS_FILE))
     request = replace(request, connection=repeats.repeat_count * REQUESTS_MAX + request.connection)
     trace = trace_docker_request(world, request, allow_side_effects=repeats.is_acting)
     if trace.has_side_effects:

@@ -36,7 +36,8 @@ def trace_docker_request(
     )
     if source is None:
         seed = (request.seed or 0) + request.connection
-        delivery = docker_requests.send_from_outside(infra, request.host, app_request, seed)
+        host = request.address or request.host
+        delivery = docker_requests.send_from_outside(infra, host, app_request, seed)
     else:
         call = Call(request.host, request.host, app_request)
         delivery = docker_requests.send_from(infra, *source, call, request.connection)

@@ -13,6 +13,8 @@ from simulation.kube.objects.pod import Pod
 from simulation.kubectl.api_http import add_api_response, trace_api_endpoint
 from simulation.terminal.limits import REQUESTS_MAX
 from simulation.terminal.programs import localhost
+from simulation.terminal.programs.hosts_file import HOSTS_FILE, with_hosts_entry
+from simulation.terminal.programs.internet import check_destination
 from simulation.terminal.programs.port_notes import port_note
 from simulation.terminal.sent_requests import note_request
 from simulation.terminal.world import TerminalWorld
@@ -40,13 +42,20 @@ def cluster_client(
 ) -> HttpClient:
     """Return the client of a pod, or of the workstation if there is no pod."""
 
+    notes: dict[str, None] = {}
+
     def send(request: Request) -> Trace:
-        trace = _trace(world, pod, request)
+        resolved = with_hosts_entry(request, read(HOSTS_FILE))
+        trace = _trace(world, pod, resolved)
+        if pod is None:
+            trace, text = check_destination(world, resolved, trace)
+            notes[text] = None
         note_request(pod, container, request, trace)
         return trace
 
     def note(trace: Trace) -> str:
-        return port_note(world, trace) or ("" if pod else localhost.node_port_note(world, trace))
+        hint = port_note(world, trace) or ("" if pod else localhost.node_port_note(world, trace))
+        return "".join(notes) + hint
 
     commit = partial(commit_request, world)
     return HttpClient(send, read, commit, note, shows_hops=not world.is_on_call)

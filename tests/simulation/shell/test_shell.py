@@ -227,3 +227,10 @@ def test_an_operator_in_the_word_list_of_a_for_loop_is_a_syntax_error(operator):
 )  # fmt: skip
 def test_a_utility_matches_the_real_one(line, output):
     assert typed(a_lab(), line).stdout == output
+
+
+@pytest.mark.parametrize(
+    "shell", ["bash -s --", "sh -es", "bash /dev/stdin", "kubectl exec -i report -- sh -s"]
+)
+def test_a_shell_that_reads_its_input_takes_the_other_words_as_arguments(shell):
+    assert typed(a_lab(), f"echo 'echo $1 $#' | {shell} leek miso").stdout == "leek 2\n"

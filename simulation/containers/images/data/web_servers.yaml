@@ -4,7 +4,9 @@
   aliases: public.ecr.aws/nginx/nginx
   requests_per_core: 10000
   tags: &nginx-tags latest stable mainline
-  versions: &nginx-versions 1.7-31.0-15
+  versions: &nginx-versions >-
+    1.7.0-12 1.8.0-1 1.9.0-15 1.10.0-3 1.11.0-13 1.12.0-2 1.13.0-12 1.14.0-2 1.15.0-12 1.16.0-1 1.17.0-10 1.18.0
+    1.19.0-10 1.20.0-2 1.21.0-6 1.22.0-1 1.23.0-4 1.24.0 1.25.0-5 1.26.0-3 1.27.0-5 1.28-31.0-15
   suffixes: &nginx-suffixes alpine alpine3.* jessie stretch buster bullseye bookworm trixie slim perl otel
   size: 72Mi
   base: debian
