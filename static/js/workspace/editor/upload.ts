@@ -10,21 +10,25 @@ const FILE_BYTES_MAX = 524_288;
 /** Ten times what a lab holds, so that dropping a whole disk ends quickly. */
 const FILES_MAX = 1_000;
 const SKIPPED = [".DS_Store", ".git", ".venv", "__pycache__", "node_modules"];
+/** What a published chart has beside Chart.yaml for people and for its own tests. It's often over half of the chart. */
+const CHART_EXTRAS = /^(.*\.md(\.gotmpl)?|LICENSE.*|OWNERS|values\.schema\.json|ci|docs|examples|tests|unittests)$/i;
 /** A file takes two messages, or four with a backup, and a socket may send 20 a second. */
 const PAUSE_MS = 150;
 
-/** A file, or the promise of one, and its path in the lab. */
-export type Upload = [name: string, file: File | Promise<File>];
+/** A file, or the promise of one, and its path in the lab. The file is null for a chart's extras. */
+export type Upload = [name: string, file: File | Promise<File> | null];
 
 /** List what was dropped. Call this during the event, because the browser empties `transfer` afterward. */
 export function droppedFiles(transfer: DataTransfer): AsyncIterable<Upload> {
   return walk([...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []));
 }
 
-export async function* walk(entries: Iterable<FileSystemEntry | File>): AsyncIterable<Upload> {
+export async function* walk(entries: (FileSystemEntry | File)[]): AsyncIterable<Upload> {
+  const isChart = entries.some((entry) => entry.name === "Chart.yaml");
   for (const entry of entries) {
     if (SKIPPED.includes(entry.name)) continue;
     if (entry instanceof File) yield [entry.name, entry];
+    else if (isChart && CHART_EXTRAS.test(entry.name)) yield [entry.fullPath.slice(1), null];
     else if (entry.isFile)
       yield [
         entry.fullPath.slice(1),
@@ -33,7 +37,9 @@ export async function* walk(entries: Iterable<FileSystemEntry | File>): AsyncIte
     else {
       const reader = (entry as FileSystemDirectoryEntry).createReader();
       const next = () => new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
-      for (let batch = await next(); batch.length; batch = await next()) yield* walk(batch);
+      const children: FileSystemEntry[] = [];
+      for (let batch = await next(); batch.length; batch = await next()) children.push(...batch);
+      yield* walk(children);
     }
   }
 }
@@ -53,7 +59,12 @@ export async function upload(
 ): Promise<{ added: string[]; notes: string[] }> {
   const added: string[] = [];
   const notes: string[] = [];
+  const extras = new Set<string>();
   for await (const [path, file] of uploads) {
+    if (file === null) {
+      extras.add(path.slice(path.lastIndexOf("/") + 1));
+      continue;
+    }
     // macOS stores Korean names as separate letters, which wouldn't match what the learner types.
     const name = path.normalize("NFC");
     let isFull = false;
@@ -71,5 +82,6 @@ export async function upload(
       break;
     }
   }
+  if (extras.size) notes.push(t("Left out what Helm doesn’t need: {names}", { names: [...extras].join(", ") }));
   return { added, notes };
 }
