@@ -15,11 +15,23 @@ export interface Choice {
   line: string;
   /** Whether the lab is in this state now. */
   isOn?: boolean;
+  /** What follows from it, shown below its label. */
+  note?: string;
+  /** Runs once the lab has answered its line. */
+  onPulled?(): void;
 }
+
+/** Return the lab, if this picture may change it. */
+export function useLevers(): Lab | null {
+  const { lab, store, hasLevers } = useView();
+  return hasLevers && store.mayCommand && !store.isTerminalOnly ? lab : null;
+}
+
+export const placeOf = (label: string): string => `lever ${label}`;
 
 /** Run a line as the terminal would. `place` is where on the page its outcome appears. */
 export async function runLine(lab: Lab, text: string, place: string): Promise<void> {
-  for (const line of text.split("\n")) {
+  for (const line of text.split("\n").filter(Boolean)) {
     const { orders, argv } = await lab.ask<{ orders?: { do: string }[]; argv?: string[] }>({ ask: "line", line });
     // A line that the terminal can't read goes to a shell, which says what's wrong with it.
     const command = { do: "kubectl", argv: argv ?? ["sh", "-c", line] };
@@ -32,26 +44,32 @@ interface Props {
   choices: Choice[];
   /** The choices are things to do, like buttons, and not states. */
   isMomentary?: boolean;
+  /** The heading of the choices' notes. */
+  noteLabel?: string;
 }
 
 /** A picture without levers, such as an exam's or a view-only link's, draws nothing here. */
-export function Lever({ label, choices, isMomentary }: Props): VNode | null {
-  const { lab, store, hasLevers } = useView();
+export function Lever({ label, choices, isMomentary, noteLabel }: Props): VNode | null {
+  const [{ store }, lab] = [useView(), useLevers()];
   const name = useId();
   const [pulled, setPulled] = useState<Choice & { isPending: boolean }>();
-  if (!lab || !hasLevers || !store.mayCommand || store.isTerminalOnly || !choices.length) return null;
-  const place = `lever ${label}`;
+  if (!lab || !choices.length) return null;
+  const place = placeOf(label);
   const asked = store.askedAt(place);
   const problem = asked && outcomeText(asked);
   const pull = async (choice: Choice) => {
     setPulled({ ...choice, isPending: true });
     await runLine(lab, choice.line, place).catch(({ reason, message }) => say(reason ? because(reason) : message));
+    choice.onPulled?.();
     setPulled((last) => (last?.line === choice.line ? { ...last, isPending: false } : last));
   };
   return (
-    <div class={styles.lever} data-lever={label}>
+    <div class={styles.lever} data-lever={label} data-noted={noteLabel && ""}>
       <div role={isMomentary ? "group" : "radiogroup"} aria-labelledby={name}>
-        <b id={name}>{label}</b>
+        <b>
+          <span id={name}>{label}</span>
+          {noteLabel && <small aria-hidden="true">{noteLabel}</small>}
+        </b>
         <div class={styles.choices}>
           {choices.map((choice) =>
             isMomentary ? (
@@ -64,9 +82,11 @@ export function Lever({ label, choices, isMomentary }: Props): VNode | null {
                   type="radio"
                   name={name}
                   checked={pulled?.isPending ? pulled.label === choice.label : Boolean(choice.isOn)}
+                  aria-description={choice.note && `${noteLabel}: ${choice.note}`}
                   onChange={() => pull(choice)}
                 />
                 {choice.label}
+                {choice.note && <small aria-hidden="true">{choice.note}</small>}
               </label>
             ),
           )}

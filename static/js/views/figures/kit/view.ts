@@ -16,6 +16,10 @@ export interface FigureView {
     select(kind: string, key: string, byKey: boolean): void;
     actionName?(key: string): string | undefined;
     powerButton?(node: string): ComponentChildren;
+    /** A lesson's control for moving nodes between buildings. */
+    dragControl?(): ComponentChildren;
+    /** Cuts or repairs the cable between two buildings. */
+    toggleCable?(): void;
     /** If a lesson lets the learner move an item out of a place, return the props and the buttons for its element. */
     movable?(item: string, place: string): { props: object; buttons: ComponentChildren } | undefined;
   } | null;
