@@ -13,7 +13,9 @@ from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment
+from simulation.kube.rules.app_description import find_unknown_app
 from simulation.kube.rules.volumes import claim_names
+from simulation.kube.store.descriptions import description_of
 from simulation.kube.world import World
 from simulation.lab.workloads import Workload
 
@@ -29,6 +31,7 @@ def add_needs(
     services = {each for app in app_list for each in app.services}
     caches, updated_apps = [], []
     for app in app_list:
+        app = replace(app, guessed_rps=_guessed_rps(world, app))
         workload = None if app.broken else apps.find_workload(world, app.key)
         if workload:
             app = _describe(world, app, workload, settings[app.key], services)
@@ -47,11 +50,19 @@ def add_needs(
     return updated_apps
 
 
+def _guessed_rps(world: World, app: App) -> int:
+    for pod in apps.pods_of(world, app.key)[:1]:
+        container = find_unknown_app(pod.spec, world.images)
+        if container and not description_of(world.store, pod).requests_per_core:
+            return world.images.profile(container.image).capacity_rps
+    return 0
+
+
 def _describe(
     world: World, app: App, workload: Workload, settings: AppSettings, services: set[str]
 ) -> App:
     pod, desired_count = workload.pods[0], apps.wanted_pods(workload)
-    referenced_services = {each.service for each in settings.addresses}
+    referenced_services = {each.key for each in settings.needs}
     return replace(
         app,
         wanted=desired_count,

@@ -94,6 +94,8 @@ class App(Record):
     """The Services that appear in the app's configuration, which it's assumed to depend on."""
     traits: Traits | None = None
     """None in a graded test, which gives no advice."""
+    guessed_rps: int = 0
+    """The requests per second per core that the lab only guesses for it, or 0."""
 
 
 class Failure(Record):

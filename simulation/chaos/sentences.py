@@ -1,5 +1,7 @@
 """The English templates of the chaos test, and the lesson that teaches each cause. Backticks mark code."""
 
+from simulation.kernel.message_catalog import doubts
+
 SENTENCES = {
     # Failures
     "chaos-title-node": "{node} loses power",
@@ -124,7 +126,7 @@ SENTENCES = {
     "chaos-fix-accept-dependency": "It fails along with a data store that has only one pod. Accept that with this workload’s annotation `{field}: {value}`.",
     # Warnings
     "chaos-dead-budget": "The PodDisruptionBudget `{budget}` selects no pods, so it protects nothing. Check its `spec.selector`.",
-    "chaos-undeclared-port": "The Service `{service}` sends requests to port {port}, which `{app}` doesn’t declare. The test assumed that the app listens there. Check `targetPort`.",
+    **{f"chaos-{key}": text for key, text in doubts.PARTS.items()},
     "chaos-no-requests": "These apps have no `resources.requests`, so a busy node evicts them first: `{apps}`.",
     "chaos-peers-blocked": "A NetworkPolicy blocks traffic between the members of `{app}`, so a real cluster couldn’t form a quorum.",
     "chaos-no-peer-names": "The `serviceName` of `{app}` doesn’t name a headless Service, so its pods may not be able to find each other.",
@@ -135,10 +137,6 @@ SENTENCES = {
     "chaos-webhook": "The lab doesn’t call the webhooks in `{name}`. On a real cluster, the requests that they cover fail while their pods are down.",
     "chaos-call-one-pod": "`{app}` names only the pod `{pod}`, so it loses that Service whenever that one pod is down.",
     "chaos-no-probe": "These apps have no readiness probe, so a slower start than the lab’s would cost requests: `{apps}`.",
-    "chaos-call-blocked": "`{app}` names `{service}`, but a NetworkPolicy blocks its calls.",
-    "chaos-call-dns": "A NetworkPolicy blocks DNS for `{app}`, so it can’t look up the Services that it names.",
-    "chaos-call-port": "`{app}` names port {port} of `{service}`, but that Service has no such port.",
-    "chaos-call-missing": "`{app}` names the host `{service}`, but there’s no such Service.",
     "chaos-undeclared-probe": "A probe checks port {port}, which `{app}` doesn’t declare. The test assumed that the probe passes.",
     "chaos-maybe-data": "A new `{app}` pod may not get the files in `{path}`. If they matter, put them on a PersistentVolumeClaim.",
     "chaos-unknown-data": "The test couldn’t tell where `{app}` keeps its data, and assumed that it’s on the volume at `{path}`.",
@@ -186,7 +184,9 @@ SENTENCES = {
     "chaos-dependencies": "The test assumes that an app depends on the Services that its environment or arguments name: `{apps}`.",
     "chaos-quorum": "These apps only count as working while a quorum of their pods is ready: `{apps}`.",
     "chaos-batch": "Jobs and other pods that run to completion aren’t judged: `{apps}`.",
-    "chaos-unknown-images": "The lab doesn’t know these images. It assumes that they exist, fit their limits, start quickly, answer on any port and stop immediately on SIGTERM: `{images}`.",
+    "chaos-unknown-images": "The lab doesn’t know these images, and assumes that they exist and stop immediately on SIGTERM: `{images}`. It guesses whatever their workloads don’t state in the annotations `clusterlab/port`, `clusterlab/needs`, `clusterlab/startup-time`, `clusterlab/memory` and `clusterlab/requests-per-core`.",
+    "chaos-guessed-capacity": "This rests on a guess: that `{app}` serves {rps} requests per second per core. Put your own figure in its annotation `clusterlab/requests-per-core`.",
+    "chaos-cell-guessed": "capacity is a guess",
     "chaos-skipped-objects": "These were left out, because they’re Helm tests, aren’t manifests, or need an add-on that the lab doesn’t have: `{objects}`.",
 }
 

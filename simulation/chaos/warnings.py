@@ -7,17 +7,20 @@ from simulation.chaos import apps
 from simulation.chaos.app_settings import AppSettings
 from simulation.chaos.configuration import image_name, mounts_of
 from simulation.chaos.data_stores import DataVolume
-from simulation.chaos.dependencies import Address, list_called_services
+from simulation.chaos.dependencies import list_called_services
 from simulation.chaos.report import DATA_LOSS, App, reason
 from simulation.kernel.reasons import Reason
+from simulation.kube import doubts
+from simulation.kube.controllers.endpointslice.controller import find_target_port
 from simulation.kube.network.policies import PacketFilter
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.objects.service import Service
 from simulation.kube.objects.workload import StatefulSet
+from simulation.kube.rules.app_description import list_probed_ports
 from simulation.kube.rules.pods import matches_selector
 from simulation.kube.world import World
-from simulation.lab.workloads import Workload, list_workloads
+from simulation.lab.workloads import list_workloads
 
 LOOKS_LIKE_DATA = re.compile(r"(data|database|db|storage|uploads?|wp-content)/$")
 OPTIONAL_DATA_DIRECTORIES = {
@@ -28,7 +31,6 @@ OPTIONAL_DATA_DIRECTORIES = {
 """The data directories of images that are sometimes run without a volume on purpose."""
 PRE_STOP_SLEEP = re.compile(r"sleep\W+(?:seconds\W+)?(\d{1,9})")
 ON_LOOPBACK = re.compile(r"(?:--(?:host|bind|listen)|runserver)[= ](?:127\.0\.0\.1|localhost)\b")
-DNS = "kube-system/Deployment/coredns"
 
 
 def list_warnings(
@@ -37,7 +39,6 @@ def list_warnings(
     """Yield the warnings for a lab's apps."""
     yield from _check_budgets(world)
     yield from _check_webhooks(world)
-    backends = apps.workloads_by_service(world)
     called_services = list_called_services(world, working)
     apps_by_warning: dict[str, list[str]] = {}
     for app in working:
@@ -46,13 +47,10 @@ def list_warnings(
         for key in list_missing_safeguards(world, app, pod, is_called):
             apps_by_warning.setdefault(key, []).append(app.name)
         yield from _check_data(app, pod, settings[app.key].data_volumes)
-        yield from _check_ports(world, app, pod)
+        yield from _check_guesses(world, app, pod)
         yield from _check_members(world, app)
-        addresses = [e for e in settings[app.key].addresses if e.service not in app.services]
-        for address in dict.fromkeys(addresses):
-            yield from _check_call(world, app, pod, address, backends.get(address.service, []))
         for service in app.needs:
-            members = {each.pod for each in addresses if each.service == service}
+            members = {each.member for each in settings[app.key].needs if each.key == service}
             if len(members) == 1 and (member := members.pop()):
                 yield reason("call-one-pod", app=app.name, pod=member)
     yield from (reason(key, apps=", ".join(names)) for key, names in apps_by_warning.items())
@@ -147,60 +145,16 @@ def _check_members(world: World, app: App) -> Iterator[Reason]:
         yield reason("peers-blocked", app=app.name)
 
 
-def _check_ports(world: World, app: App, pod: Pod) -> Iterator[Reason]:
-    """Warn about ports that no container declares. An unknown image accepts any port, which hides the mistake."""
-    declared_ports = {port.container_port for each in pod.spec.containers for port in each.ports}
-    unknown_containers = [each for each in pod.spec.containers if _is_unknown(world, each)]
-    if not declared_ports or not unknown_containers:
-        return
-    for service in filter(None, (world.store.get(Service, each) for each in app.services)):
-        for target in (each.target_port for each in service.spec.ports):
-            if isinstance(target, int) and target not in declared_ports:
-                name = service.metadata.name
-                yield reason("undeclared-port", service=name, port=target, app=app.name)
-    probes = (
-        p
-        for e in unknown_containers
-        for p in (e.readiness_probe, e.liveness_probe, e.startup_probe)
-        if p
-    )
-    for probe in probes:
-        port = (
-            probe.http_get.port
-            if probe.http_get
-            else (probe.rest.get("tcpSocket") or {}).get("port")
-        )
-        if isinstance(port, int) and port not in declared_ports:
-            yield reason("undeclared-probe", app=app.name, port=port)
-
-
-def _check_call(
-    world: World, app: App, pod: Pod, address: Address, backends: list[Workload]
-) -> Iterator[Reason]:
-    service, name = world.store.get(Service, address.service), address.service.partition("/")[2]
-    if service is None:
-        if address.is_certain:
-            yield reason("call-missing", app=app.name, service=name)
-        return
-    ports = [each for each in service.spec.ports if address.port in (0, each.port)]
-    if not ports and service.spec.cluster_ip not in ("", "None"):
-        yield reason("call-port", app=app.name, service=name, port=address.port)
-    packet_filter = PacketFilter(world, pod)
-    dns = [packet_filter.to_pod(each, 53, "UDP") for each in apps.pods_of(world, DNS)]
-    targets = [each for workload in backends for each in workload.pods[:1]]
-    calls = [
-        packet_filter.to_pod(e, _port_number(e, port.target_port))
-        for e in targets
-        for port in ports
-    ]
-    if dns and all(dns):
-        yield reason("call-dns", app=app.name)
-    elif calls and all(calls):
-        yield reason("call-blocked", app=app.name, service=name)
-
-
-def _port_number(pod: Pod, target: int | str | None) -> int:
-    named_ports = (
-        p.container_port for each in pod.spec.containers for p in each.ports if p.name == target
-    )
-    return target if isinstance(target, int) else next(named_ports, 0)
+def _check_guesses(world: World, app: App, pod: Pod) -> Iterator[Reason]:
+    """Yield the lab's doubts about an app, and warn about a probe that only passes on a guess."""
+    services = filter(None, (world.store.get(Service, each) for each in app.services))
+    ports = [find_target_port(port, pod) for each in services for port in each.spec.ports]
+    for each in (
+        *doubts.check_ports(world, pod, ports),
+        *doubts.check_calls(world, pod),
+        *doubts.check_annotations(world, pod),
+    ):
+        yield reason(each.key, **each.params | {"app": app.name})
+    probed = (list_probed_ports(each) for each in pod.spec.containers if _is_unknown(world, each))
+    for each in doubts.check_ports(world, pod, [port for ports in probed for port in ports]):
+        yield reason("undeclared-probe", app=app.name, port=each.params["port"])

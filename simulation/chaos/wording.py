@@ -27,6 +27,20 @@ from simulation.lab.catalogs import CATALOG, REASONS
 
 PENDING, ACCEPTED = "pending", "accepted"
 BOTH = 2
+CAPACITY_CAUSES = ("overloaded", "autoscaler", "max-replicas", "no-room")
+"""Parts of the keys of the causes that depend on how many requests a pod can serve."""
+
+
+def _list_caveats(plan: Plan, causes: Iterable[Reason]) -> list[Reason]:
+    """Return the guess that some causes rest on, if there is one."""
+    for cause in causes:
+        if cause.key.startswith("chaos-") and any(each in cause.key for each in CAPACITY_CAUSES):
+            for app in plan.apps:
+                names = (app.name, *(each.partition("/")[2] for each in app.services))
+                is_meant = cause.params.get("app") in names or cause is app.broken
+                if is_meant and app.guessed_rps:
+                    return [reason("guessed-capacity", app=app.name, rps=app.guessed_rps)]
+    return []
 
 
 def _outcome(plan: Plan, result: Result) -> str:
@@ -75,7 +89,8 @@ class ReportFormatter:
                     "key": app.key,
                     "name": app.name,
                     "routes": list(app.routes),
-                    "broken": app.broken and self.sentence(app.broken),
+                    "broken": app.broken
+                    and self._text(app.broken, *_list_caveats(plan, [app.broken])),
                 }
                 for app in plan.apps
             ],
@@ -102,7 +117,10 @@ class ReportFormatter:
                 {
                     "field": change and change.field,
                     "value": change and change.value,
-                    "text": change and self.sentence(change.reason),
+                    "text": change
+                    and self._text(
+                        change.reason, *_list_caveats(plan, (e.causes[0] for e in findings))
+                    ),
                     "cause": self._explanation(findings[0].causes),
                     "failures": _list_failure_ids(findings),
                     "causes": [
@@ -127,23 +145,28 @@ class ReportFormatter:
             "why_not_tested": result.why_not_tested and self.sentence(result.why_not_tested),
             "cluster_weaknesses": weaknesses,
             "cells": {
-                app.key: self._cell(app, result.cells.get(app.key) or Cell(NOT_TESTED))
+                app.key: self._cell(plan, app, result.cells.get(app.key) or Cell(NOT_TESTED))
                 for app in plan.apps
                 if result.status != PENDING
             },
         }
 
-    def _cell(self, app: App, cell: Cell) -> Json:
+    def _cell(self, plan: Plan, app: App, cell: Cell) -> Json:
         fields: Json = msgspec.to_builtins(cell)
         del fields["causes"], fields["lesser_causes"]
+        caveats = _list_caveats(plan, cell.causes)
+        labels = [self.sentence(reason("cell-guessed"))] if caveats else []
         return fields | {
-            "summary": self.summarize(app, cell),
-            "cause": self._explanation(cell.causes) if cell.causes else None,
+            "summary": self.summarize(app, cell) + labels,
+            "cause": self._explanation(cell.causes + caveats) if cell.causes else None,
             "cluster_cause": cell.cluster_cause and self._explanation([cell.cluster_cause]),
         }
 
+    def _text(self, *items: Reason) -> str:
+        return " ".join(map(self.sentence, items))
+
     def _explanation(self, causes: list[Reason]) -> Json:
-        key, text = causes[0].key, " ".join(map(self.sentence, causes))
+        key, text = causes[0].key, self._text(*causes)
         return {"key": key.removeprefix("chaos-"), "text": text, "lesson": LESSONS[key]}
 
     def summarize(self, app: App, cell: Cell) -> list[str]:

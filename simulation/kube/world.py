@@ -54,6 +54,7 @@ from simulation.kube.kubelet import (
     apiserver_liveness,
     app_events,
     component_logs,
+    descriptions,
     eviction,
     kubelet,
     load_memory,
@@ -309,6 +310,7 @@ class World(Cluster):
             stale_endpoints.on_slice_changed(self, change)
         if policies.affects_filtering(self, change):
             self.traffic_changed()
+        descriptions.on_commit(self, change)
         envoy_gateway.on_commit(self, change)
         system_logs.on_commit(self, change)
         triggers.on_commit(self, change)

@@ -8,6 +8,7 @@ from simulation.terminal.programs.help import description_key
 
 REASONS = {
     **reasons.REASONS,
+    **message_catalog.doubts.PARTS,
     **SYMPTOMS,
     **PROBLEMS,
     **{key: story.sentence for key, story in STORIES.items()},

@@ -25,6 +25,7 @@ from simulation.projection.deltas import Delta, Rows, Tables, compute_delta, upd
 from simulation.projection.dirty_set import DirtySet, DirtyTracker
 from simulation.projection.doors import DoorTable
 from simulation.projection.fault_clocks import clocks_row
+from simulation.projection.guesses import GuessTable
 from simulation.projection.harms import HarmTables
 from simulation.projection.history import History
 from simulation.projection.limits import DETAILED_WORKERS_MAX
@@ -45,7 +46,7 @@ TableReader = Callable[[World], Rows]
 WORKLOAD_KINDS = ("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet")
 INGRESS_KINDS = ("Ingress", "IngressClass", "Secret")
 """The kinds that Ingress rows depend on: the Ingress, its class and its TLS Secrets."""
-CAUSE_TABLES = ("door", "harm", "obstacle", "outage", "pile", "problem", "protection")
+CAUSE_TABLES = ("door", "guess", "harm", "obstacle", "outage", "pile", "problem", "protection")
 """Tables that reveal a problem's cause. They're hidden in protected homework and in On call."""
 
 
@@ -70,7 +71,7 @@ class FrameFolder:
         self._doors, self._protections = DoorTable(), ProtectionTable()
         self._quorum, self._optional = QuorumTable(), OptionalTables()
         self._lost, self._harms, self._outages = LostNodeTable(), HarmTables(), OutageTables()
-        self._proxies = ProxyTable()
+        self._proxies, self._guesses = ProxyTable(), GuessTable()
         self._is_detailed = True
         self._story = StoryTable(self.history)
         self._files: dict[str, tuple[str, dict[str, Any]]] = {}
@@ -183,6 +184,7 @@ class FrameFolder:
         else:
             tables["quorum"] = self._quorum.read(world, tables)
             tables["pile"] = pile_rows(world)
+            tables["guess"] = self._guesses.read(world, dirty, links)
             tables |= self._harms.read(world, tables["lost"]) | self._optional.read(world, dirty)
         clocks = clocks_row(world)
         if clocks is not None:

@@ -72,8 +72,9 @@ class TrialPlayback:
         if waiting := sum(not each.spec.node_name for each in pods_of(world, app.key)):
             return sentence("no-room", app=app.name, count=waiting)
         demand, served = sum(e.total() for e in rates), sum(e.ok + e.slow for e in rates)
+        key = "guessed-demand" if app.guessed_rps else "demand"
         return sentence(
-            "demand", app=app.name, rps=round(demand / 1000), each=round(served / pods / 1000)
+            key, app=app.name, rps=round(demand / 1000), each=round(served / pods / 1000)
         )
 
     def explain_outage(self) -> list[Step]:

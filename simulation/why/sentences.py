@@ -191,6 +191,7 @@ SENTENCES = {
     "why-level-reset": "This challenge was reset during the test. Reload the page, and try again.",
     "why-no-room": "The scheduler had nowhere to put {count} of {app}’s pods.",
     "why-demand": "{app} got {rps} requests a second, and each pod can serve {each}.",
+    "why-guessed-demand": "{app} got {rps} requests a second, and the lab guesses that each pod can serve {each}.",
     "why-minutes": "{minutes} min",
     "why-and": "{a} and {b}",
     "why-many-nodes": "{count} nodes",

@@ -81,6 +81,12 @@ export const CLAIMS = {
   unaffected: isUnharmed,
   "all-served": isUnharmed,
   "apps-unaffected": isUnharmed,
+  // These only say what the lab doesn't know, so the truth can't contradict them.
+  "customers-may-fail": () => true,
+  "app-may-fail": (truth, { name }) => Boolean(name),
+  doubt: (truth, { reason }) => Boolean(reason.params.app),
+  guessed: (truth, { names }) => names.length > 0,
+  "guessed-capacity": (truth, { name, n }) => Boolean(name) && n > 0,
   "only-pod": (truth, { name, app }) => isOff(truth, name) && podsOf(truth, app).map(({ node }) => node).join() === name,
   "to-lost-ingress": (truth, { name, n }) => {
     const there = controllersOf(truth).filter(({ key, node }) => node === name && truth.rotation.includes(key));

@@ -12,12 +12,13 @@ from simulation.kernel.message_catalog import (
     calls,
     charts,
     docker,
+    doubts,
     images,
     scripts,
     terminal,
 )
 
-_AREAS = (terminal, apps, browser, build, calls, charts, docker, images, scripts)
+_AREAS = (terminal, apps, browser, build, calls, charts, docker, doubts, images, scripts)
 
 LINES = {key: text for area in _AREAS for key, text in area.LINES.items()}
 """Whole lines of output."""

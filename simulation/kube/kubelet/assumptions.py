@@ -9,8 +9,8 @@ from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_sp
 from simulation.kube.kubelet.prober import results, worker
 from simulation.kube.kubelet.programs.exits import current_behavior
 from simulation.kube.kubelet.security_context import is_assumed_non_root
+from simulation.kube.rules.app_description import is_unknown
 from simulation.kube.rules.container_process import infer_process, memory_budget
-from simulation.machines.machine import OTHER_PORTS
 
 
 def assumptions_of(cluster: KubeletCluster, run: PodRun, container: ContainerRun) -> list[Message]:
@@ -25,7 +25,8 @@ def assumptions_of(cluster: KubeletCluster, run: PodRun, container: ContainerRun
     profile, budget = cluster.images.profile(spec.image), memory_budget(run.pod, spec)
     # An image's estimated memory usage is lowered if it would exceed the container's budget.
     is_lowered_to_fit = budget and profile.memory_under(budget) <= budget < profile.memory
-    if is_lowered_to_fit:
+    # The workload's inspector shows that guess for an unknown app.
+    if is_lowered_to_fit and not is_unknown(spec, cluster.images):
         assumptions.append(phrase("memory-assumed-enough", image=spec.image))
     if container.stage != "running" or container.has_unnoticed_exit:
         return assumptions
@@ -50,7 +51,4 @@ def program_assumptions(
     runs_image_program = not (behavior.script or behavior.is_shell or behavior.start_error)
     if not runs_image_program or not cluster.images.profile(spec.image).is_assumed:
         return []
-    if not behavior.ports or OTHER_PORTS in behavior.ports:
-        return [phrase("image-assumed-running", image=spec.image)]
-    ports = ", ".join(map(str, behavior.ports))
-    return [phrase("image-assumed-listening", image=spec.image, ports=ports)]
+    return [phrase("image-assumed-running", image=spec.image)]

@@ -17,7 +17,7 @@ from simulation.kube.kubelet.pod_state import (
     is_sidecar,
     spec_of,
 )
-from simulation.kube.kubelet.programs import apps, permissions, scripts, startup_errors
+from simulation.kube.kubelet.programs import apps, described, permissions, scripts, startup_errors
 from simulation.kube.kubelet.programs.exits import current_behavior
 from simulation.kube.kubelet.programs.script_hosts import ExecHost
 from simulation.kube.kubelet.volumes import references
@@ -111,6 +111,7 @@ def start_default_program(
     if default_behavior.exits_after is not None or default_behavior.is_shell:
         return
     apps.start_app(cluster, kubelet, run, container)
+    described.on_program_started(cluster, run, container)
     if container.app is not UNSET or container.resolved_env:
         behavior = current_behavior(cluster.images, run, container)
         process = cluster.machines[kubelet.node].processes[process_key(run.uid, container.name)]

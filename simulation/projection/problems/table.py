@@ -72,7 +72,7 @@ class ProblemTable:
         if dirty.affects_kinds(*RULE_KINDS):
             self._routing = check_routing(scan.view)
         if dirty.affects_kinds("ConfigMap", "Secret") or any(
-            _changes_workloads(world.store, each) for each in dirty.changes
+            changes_workloads(world.store, each) for each in dirty.changes
         ):
             all_workloads = list_workloads(world.store)
             self._workloads = LabelIndex(all_workloads)
@@ -126,7 +126,7 @@ def _list_inputs(world: World) -> tuple[object, ...]:
     )
 
 
-def _changes_workloads(store: Store, change: Change) -> bool:
+def changes_workloads(store: Store, change: Change) -> bool:
     """Return whether a change may affect which top-level workloads there are, or their templates."""
     old, new = change.old, change.new
     if change.kind not in CONTROLLER_KINDS:

@@ -116,7 +116,20 @@ export interface OutageRow {
   failing_ms: number;
 }
 
+/** An app that the lab doesn't know. See simulation/projection/guesses.py. */
+export interface GuessRow {
+  /** The Services through which customers' requests reach it. */
+  services: string[];
+  /** Why it may be failing. */
+  doubts: { key: string; params: Record<string, string> }[];
+  /** Whether its annotations leave nothing to guess. */
+  is_described: boolean;
+  /** Its requests per second per core, or 0 if an annotation states them. */
+  guessed_rps: number;
+}
+
 export interface FactRows {
+  guess: GuessRow;
   quorum: QuorumRow;
   lost: LostRow;
   obstacle: ObstacleRow;

@@ -204,7 +204,7 @@ def test_a_grade_ignores_annotations_and_suggests_no_fixes(is_graded, status):
 
 def test_a_port_that_an_unknown_image_does_not_declare_gets_a_warning(run):
     objects = [apps.deployment(image=UNKNOWN), apps.service(ports=[{"port": 80}])]
-    assert "Check `targetPort`" in run(objects, "rollout")["warnings"][0]
+    assert "Service’s `targetPort`" in run(objects, "rollout")["warnings"][0]
 
 
 def test_two_database_pods_cannot_share_a_directory(run):
@@ -255,7 +255,7 @@ def policy(kind):
 )
 def test_a_call_that_cannot_work_gets_a_warning(run, url, more, warning):
     table = run([apps.deployment(), apps.service(), *caller("front", API=url), *more], "traffic")
-    assert warning in table["warnings"][0] if warning else table["warnings"] == []
+    assert warning in " ".join(table["warnings"]) if warning else table["warnings"] == []
 
 
 def test_the_callers_of_a_broken_app_get_a_warning(run):

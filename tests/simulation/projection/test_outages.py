@@ -178,7 +178,7 @@ def test_protected_homework_and_exams_get_no_causes():
         folder.subscribe(["problems"])
         return folder.snapshot().keys() & CAUSE_TABLES
 
-    assert len(causes(FrameFolder(lab))) == len(CAUSE_TABLES)
+    assert causes(FrameFolder(lab)) == set(CAUSE_TABLES) - {"guess"}
     assert not causes(ExamFrameFolder(lab))
     lab.sessions.state.is_protected = True
     assert not causes(FrameFolder(lab))

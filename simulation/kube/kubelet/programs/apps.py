@@ -29,6 +29,7 @@ from simulation.kube.kubelet.pod_state import (
     effective_spec,
     image_of,
 )
+from simulation.kube.kubelet.programs import described
 from simulation.kube.kubelet.programs.prepared_volumes import PREPARED_NOTE, lacks_prepared_file
 from simulation.kube.kubelet.volumes import filesystem
 from simulation.kube.objects.pod import Pod
@@ -83,6 +84,8 @@ class PodApp:
 def server_of(cluster: KubeletCluster, run: PodRun, container: ContainerRun) -> Server | None:
     """Return the server that handles a container's requests, or None if the lab doesn't model it."""
     script_server = container.app.server if container.app is not UNSET else ""
+    if script_server == described.NAME:
+        return described.server_for(cluster.store, run.pod)
     return SERVERS.get(script_server or cluster.images.profile(image_of(run, container)).server)
 
 

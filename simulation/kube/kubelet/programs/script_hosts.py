@@ -38,7 +38,7 @@ from simulation.kube.kubelet.pod_state import (
     effective_spec,
     is_sidecar,
 )
-from simulation.kube.kubelet.programs import apps
+from simulation.kube.kubelet.programs import apps, described
 from simulation.kube.kubelet.volumes import file_modes
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.container_process import (
@@ -216,6 +216,7 @@ class EntrypointHost(ExecHost):
             if exposed_ports:
                 ports = tuple(port for port in ports or exposed_ports if port != OTHER_PORTS)
             self._serve(Behavior(0, QUICK_STOP, ports=ports), 0)
+            described.on_program_started(self.cluster, self.pod_run, self.container_run)
         else:
             self._serve(Behavior(0, None, ports=ports), 0)
 

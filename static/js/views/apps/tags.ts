@@ -62,7 +62,10 @@ export function workloadTags(view: AppsView, app: App): Tag[] {
     },
     row.assumed_pod && {
       key: "assumed",
-      target: { kind: "Pod", key: objectKey(row.ns, row.assumed_pod) },
+      // The workload's inspector has the guesses about an image, and the pod's has those about a script.
+      target: view.store.table("guess")[`${row.ns}/${row.kind}/${row.name}`]
+        ? { kind: row.kind, key: objectKey(row.ns, row.name) }
+        : { kind: "Pod", key: objectKey(row.ns, row.assumed_pod) },
       isMarked: false,
       look: "dashed",
       text: t("Not checked"),

@@ -98,7 +98,7 @@ export function Outcome({ cell, before }: { cell: Cell; before?: Cell }): VNode 
   const [first, ...rest] = cell.summary;
   const mark = (
     <span class={styles.face} role="img" aria-label={hasFailed ? t("Didn’t survive") : t("Survived")}>
-      <Customer mood={hasFailed ? "angry" : "happy"} />
+      <Customer mood={hasFailed ? "angry" : cell.cause?.key === "assumed-dependency" ? "waiting" : "happy"} />
     </span>
   );
   if (cell.accepted)

@@ -53,6 +53,6 @@ def test_whoami_shows_the_address_of_its_client(lab):
     "command", ["curl -so /dev/null {}:{}", "wget -qO- {}:{}", "nc -z {} {}", "wget -O- {}:{}"]
 )
 def test_a_tool_says_when_it_connects_only_because_the_image_is_unknown(lab, command):
-    for host, port in (("ledger", 8080), ("undeclared", 9000)):
-        assert f"assumes that port {port}" in run(lab, command.format(host, port)).stderr
-    assert "assumes" not in run(lab, command.format("who", 80)).stderr
+    assert "Requests go to port 9000" in run(lab, command.format("undeclared", 9000)).stderr
+    for host, port in (("ledger", 8080), ("who", 80)):
+        assert "note" not in run(lab, command.format(host, port)).stderr

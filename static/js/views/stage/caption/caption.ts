@@ -6,6 +6,7 @@ import type { PictureStore } from "../view.ts";
 import * as apps from "./apps.ts";
 import type { Claim, Report } from "./claims.ts";
 import { reassurance, slowRequests } from "./customers.ts";
+import { caveat, doubted, mayCustomersFail } from "./guesses.ts";
 import { worstHarm } from "./harm.ts";
 import * as plane from "./plane.ts";
 import * as workers from "./workers.ts";
@@ -22,8 +23,9 @@ type Store = Pick<PictureStore, "table" | "beat" | "readAt">;
 
 export function captionOf(store: Store, options: Options = {}): Caption {
   const harm = worstHarm(store);
-  const { level, happened, next = [], otherwise, subject, about } = harm ?? newsOf(store, options);
-  const rest = options.foretells !== false && next.length ? next : (otherwise ?? reassurance(store, level === "warn"));
+  const { level, happened, next = [], otherwise, subject, about } = harm ?? withDoubt(store, newsOf(store, options));
+  const then = options.foretells !== false && next.length ? next : (otherwise ?? reassurance(store, level === "warn"));
+  const rest = [...then, ...caveat(store, [...happened, ...then])];
   const join = (claims: Claim[]) => claims.map(({ text }) => text).join(" ");
   return {
     level: harm ? "bad" : level,
@@ -33,6 +35,13 @@ export function captionOf(store: Store, options: Options = {}): Caption {
     subject,
     about: about ?? (subject && `${subject.kind}/${subject.key}`),
   };
+}
+
+/** Whatever the news is, it mustn't hide that customers may be failing. */
+function withDoubt(store: Store, news: Report): Report {
+  if (!mayCustomersFail(store) || news.happened.some(({ key }) => key === "doubt")) return news;
+  const facts = news.happened.filter(({ key }) => key !== "recovered");
+  return { ...news, level: "warn", happened: [...facts, ...doubted(store)!.happened] };
 }
 
 function newsOf(store: Store, { foretells = true, mayAct = false, isLesson = false }: Options): Report {
@@ -48,6 +57,7 @@ function newsOf(store: Store, { foretells = true, mayAct = false, isLesson = fal
     apps.change(store, scaled) ??
     slowRequests(store) ??
     plane.weakened(store) ??
+    doubted(store) ??
     (foretells ? apps.finishedRollout(store, store.readAt) : undefined) ??
     scaled ??
     workers.aftermath(store, store.readAt, isLesson, mayAct && !isLesson) ??

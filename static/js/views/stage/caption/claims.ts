@@ -26,6 +26,14 @@ const SENTENCES = {
   "all-served": () => t("Every customer is served."),
   "apps-unaffected": () => t("The apps keep running."),
 
+  // Apps that the lab doesn't know
+  "customers-may-fail": () => t("Customers’ requests may be failing."),
+  "app-may-fail": (params: Name) => t("{name} may be failing.", params),
+  doubt: ({ reason }: { reason: Reason }) => because(reason).replaceAll("`", ""),
+  guessed: ({ names }: Names) => t("That rests on the lab’s guesses about {names}.", { names: listed(names) }),
+  "guessed-capacity": (params: Name & Count) =>
+    t("That rests on a guess: {name} serves {n} requests per second per core.", params),
+
   // Why requests fail
   "only-pod": (params: Name & { app: string }) => t("{name} lost power, and it ran the only {app} pod.", params),
   "to-lost-ingress": (params: Name & Count) => t("{n}% of requests go to its ingress controller, and fail.", params),

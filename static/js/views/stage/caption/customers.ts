@@ -5,6 +5,7 @@ import { RATE_MIN } from "../../../words.js";
 import { sum } from "../model/scene.ts";
 import { percent } from "../model/traffic.ts";
 import { type Claim, claim, type Report } from "./claims.ts";
+import { mayCustomersFail } from "./guesses.ts";
 
 const NAMED_MAX = 3;
 
@@ -45,5 +46,6 @@ export function slowRequests(store: Tables, nodes?: string[]): Report | undefine
 export function reassurance(store: Tables, isTrouble: boolean): Claim[] {
   const routes = Object.values(store.table("route"));
   const harmed = failingRate(store) + perSecond(routes.map(({ slow }) => slow));
-  return routes.some(({ rps }) => rps) && harmed < RATE_MIN ? [claim(isTrouble ? "unaffected" : "all-served")] : [];
+  const isFine = harmed < RATE_MIN && !mayCustomersFail(store);
+  return routes.some(({ rps }) => rps) && isFine ? [claim(isTrouble ? "unaffected" : "all-served")] : [];
 }

@@ -5,6 +5,7 @@ import { namesOf } from "../../../cluster/inventory.ts";
 import type { Tables } from "../../../core/rows.ts";
 import { demandOf, healthOf, ratesOf } from "../../../state/demand.js";
 import { listed, because, many, number, RATE_MIN, t } from "../../../words.js";
+import { mayCustomersFail } from "../caption/guesses.ts";
 import { has, type View } from "../view.ts";
 import { buildDoor, listRules } from "./door.ts";
 import { buildPiles, CUSTOMERS, obstaclesOf, rateOf, serverFlows, serviceFlows } from "./flows.ts";
@@ -126,10 +127,12 @@ function watchedFailure({ store, watchedRoutes }: View) {
 export function customersOf(view: View, all: ReturnType<typeof totalOf>): Customers {
   const watched = watchedFailure(view);
   const { rps, errors, slow } = watched?.total ?? all;
-  const { level } = healthOf({ rps, errors, slow });
+  const health = healthOf({ rps, errors, slow }).level;
+  const isDoubted = health === "ok" && mayCustomersFail(view.store);
+  const level = isDoubted ? "warn" : health;
   const outcome: Span = {
     bad: watched?.span ?? { text: t("{n}% get errors", { n: percent(errors, rps) }), term: "failed" },
-    warn: { text: t("{n}% wait longer", { n: percent(slow, rps) }) },
+    warn: { text: isDoubted ? t("May be failing") : t("{n}% wait longer", { n: percent(slow, rps) }) },
     ok: { text: t("All served") },
   }[level] ?? { text: t("no requests") };
   return {

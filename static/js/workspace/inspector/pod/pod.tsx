@@ -19,6 +19,7 @@ import { Calls } from "../network/calls.tsx";
 import { Fact, Facts, Fold, KindLink, type Level, Link, Note, Status } from "../parts.tsx";
 import { POD_LEVELS, PodIcon } from "../pod-tiles.tsx";
 import { ResourcePanel } from "../resource-panel.tsx";
+import { GuessesFold } from "../workload/guesses.tsx";
 import { explainPod } from "./causes.ts";
 import { ContainerButtons, ContainerFold, Volumes, isContainerRunning } from "./container.tsx";
 import { Placement, WhyPending } from "./placement.tsx";
@@ -108,6 +109,7 @@ export function PodPanel({ kind, id }: Target): VNode {
         <ContainerFold key={container.name} pod={inside} container={container} />
       ))}
       {inside && <Volumes volumes={inside.volumes} />}
+      <GuessesFold kind="Pod" id={id} />
       <Calls />
       {node && !store.isProtected && !store.isPast && (
         <Fold name="placement" title={t("Why on {node}?", { node })}>

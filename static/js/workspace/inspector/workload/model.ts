@@ -8,8 +8,25 @@ interface Container {
   name: string;
   image: string;
   ports?: { containerPort: number }[];
-  env?: { name: string; value?: string }[];
+  env?: { name: string; value?: string; valueFrom?: { configMapKeyRef?: Source; secretKeyRef?: Source } }[];
+  envFrom?: { configMapRef?: Source; secretRef?: Source }[];
 }
+
+interface Source {
+  name: string;
+}
+
+const sourceOf = (configMap?: Source, secret?: Source): string =>
+  configMap ? `ConfigMap ${configMap.name}` : secret ? `Secret ${secret.name}` : "";
+
+/** List a container's variables, and the ConfigMaps and Secrets that supply more of them. */
+export const settingsOf = ({ env = [], envFrom = [] }: Partial<Container> = {}): string[] => [
+  ...envFrom.map(({ configMapRef, secretRef }) => `* ← ${sourceOf(configMapRef, secretRef)}`),
+  ...env.flatMap(({ name, value, valueFrom }) => {
+    const source = sourceOf(valueFrom?.configMapKeyRef, valueFrom?.secretKeyRef);
+    return value ? `${name}=${value}` : source ? `${name} ← ${source}` : [];
+  }),
+];
 
 interface Spec {
   replicas?: number;

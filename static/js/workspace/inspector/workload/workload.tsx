@@ -17,7 +17,8 @@ import { PodTiles } from "../pod-tiles.tsx";
 import { ResourcePanel } from "../resource-panel.tsx";
 import { BreakRollout, ImageForm, WorkloadButtons, kubectlFor, shortImage } from "./actions.tsx";
 import { Autoscaler } from "./autoscaler.tsx";
-import { type Workload, useWorkload } from "./model.ts";
+import { GuessesFold } from "./guesses.tsx";
+import { type Workload, settingsOf, useWorkload } from "./model.ts";
 
 const PURPOSES: Record<string, () => string> = {
   Deployment: () =>
@@ -43,7 +44,7 @@ export function WorkloadPanel(target: Target): VNode {
   const { store, actions } = useInspector();
   const workload = useWorkload(target);
   const { kind, ns, name, rowKey, row, spec, owner, history } = workload;
-  const { ports = [], env = [] } = workload.containers[0] ?? {};
+  const { ports = [] } = workload.containers[0] ?? {};
   const owners = kind === "CronJob" ? history.map((job) => `Job/${job.name}`) : [`${kind}/${name}`];
   const pods = Object.entries(store.table("pod")).filter(
     ([, pod]) => pod.workload === rowKey || (pod.ns === ns && owners.includes(pod.owner)),
@@ -69,7 +70,7 @@ export function WorkloadPanel(target: Target): VNode {
       facts={[
         { ...FACTS.image(), value: workload.images },
         { ...FACTS.port(), value: spec && ports.map(({ containerPort }) => String(containerPort)) },
-        { ...FACTS.settings(), value: spec && env.flatMap((each) => (each.value ? `${each.name}=${each.value}` : [])) },
+        { ...FACTS.settings(), value: spec && settingsOf(workload.containers[0]) },
       ]}
       actions={
         <>
@@ -89,6 +90,7 @@ export function WorkloadPanel(target: Target): VNode {
       <PausedHint />
       {/* A large lab sends only some of its pods, and they would be mistaken for all of them. */}
       {!isMany(store) && <PodTiles keys={pods.map(([key]) => key)} />}
+      <GuessesFold {...target} />
       <Autoscaler workload={rowKey} />
       {isChangeable && !store.isLocked && (
         <Fold name="image" title={t("Change image")} aside={shortImage(workload.images[0])}>
