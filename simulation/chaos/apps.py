@@ -26,6 +26,7 @@ from simulation.projection.problems.table import ProblemTable
 MISSING_ADDON_PROBLEMS = (
     "problem-class-other",
     "problem-gateway-class",
+    "problem-gateway-no-class",
     "problem-gateway-missing",
     "problem-listener-invalid",
     "problem-tls-missing",

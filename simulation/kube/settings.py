@@ -60,6 +60,11 @@ class Settings(Record, forbid_unknown_fields=True):
     """Whether LoadBalancer Services get addresses, and ingress-nginx has its standard Service and labels."""
     endpoint_removal_delay: Duration = 0
     """How much longer than usual the proxies keep sending requests to a deleted pod."""
+    proxy_connect_timeout_s: int = 1
+    """The proxy-connect-timeout that the ingress controller's ConfigMap starts with. 0 leaves the key out.
+
+    Stored labs don't have this field, and their exercises rely on a retry after one second.
+    """
     records_shutdowns: bool = False
     """Whether the lab keeps the timing of its latest pod shutdowns, for figures and conditions."""
 

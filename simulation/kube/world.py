@@ -77,6 +77,7 @@ from simulation.kube.network.checkpoint import (
 from simulation.kube.network.dns import public_hosts
 from simulation.kube.network.envoy import controller as envoy_gateway
 from simulation.kube.network.hops import Request, Trace
+from simulation.kube.network.ingress.ingresses import CONTROLLER_CONFIG_MAP
 from simulation.kube.network.metrics import api
 from simulation.kube.network.metrics.server import MetricsApi
 from simulation.kube.network.routes import Traffic
@@ -548,6 +549,7 @@ class World(Cluster):
                 self.marks.add(watch.name)
             if any(is_routing_change):
                 script_events.on_network_changed(self)
+            if any(is_routing_change) or any(e.key == CONTROLLER_CONFIG_MAP for e in changes):
                 solver.schedule_proxy_sync(self, watch.name)
 
     def on_relist(self, watch: Watch) -> None:

@@ -62,6 +62,7 @@ PROBLEMS: dict[str, str] = {
     "problem-class-none": "No IngressClass names the controller `{controller}`, so it ignores this Ingress.",
     "problem-gateway-unset": "The route has no `parentRefs`, so no Gateway serves it.",
     "problem-gateway-missing": "The route attaches to Gateway `{gateway}`, which doesn’t exist.",
+    "problem-gateway-no-class": "Gateway `{gateway}` has the class `{name}`, but this cluster has no GatewayClass with a controller. Install Envoy Gateway, and create a class for it.",
     "problem-gateway-class": "Gateway `{gateway}` has the class `{name}`, which no controller serves. This cluster serves `{served}`.",
     "problem-gateway-listener": "No listener of Gateway `{gateway}` accepts this route from `{namespace}`. Check `allowedRoutes` and `sectionName`.",
     "problem-gateway-host": "The route is for `{wanted}`, but Gateway `{gateway}` only listens for `{hosts}`.",

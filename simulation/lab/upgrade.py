@@ -9,10 +9,12 @@ from simulation.kernel.reasons import Reason
 from simulation.kube.api.registry.dispatch import commit
 from simulation.kube.controllers.garbage_collector import ALL, GarbageCollector
 from simulation.kube.controllers.volume.ephemeral import EphemeralVolumeController
-from simulation.kube.objects.config import PersistentVolumeClaim
+from simulation.kube.objects.config import PersistentVolumeClaim, Unsimulated
 from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
+from simulation.kube.rules.gateways import GATEWAY_CONTROLLER, GROUP
 from simulation.kube.store.writes import Write
 from simulation.kube.world import World
 from simulation.lab.setup.bootstrap import storage_classes
@@ -29,9 +31,18 @@ def upgrade_world(world: World, engine: int) -> None:
         (10, _queue_missed_work),
         (11, _describe_running_images),
         (13, _remember_pulled_images),
+        (16, _store_gateway_class),
     ):
         if engine < since:
             step(world)
+
+
+def _store_gateway_class(world: World) -> None:
+    """Store the GatewayClass `nginx`, which a lab's Gateways and its unfinished lesson may rely on."""
+    if world.control_plane() and world.store.get("GatewayClass", "nginx") is None:
+        spec = {"spec": {"controllerName": GATEWAY_CONTROLLER}}
+        nginx = Unsimulated(ObjectMeta(name="nginx"), f"{GROUP}/v1", spec, "GatewayClass")
+        commit(world, Write("create", nginx, UPGRADE_REASON), "lab", ())
 
 
 def _remember_pulled_images(world: World) -> None:

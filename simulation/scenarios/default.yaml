@@ -12,6 +12,8 @@ workers:
   - {zone: b}
 worker: {cpu: "2", memory: 4Gi}
 controlPlaneNode: {cpu: "2", memory: 4Gi}
+# With ingress-nginx's default of 5 s, customers would give up before their request to a dead node is retried.
+settings: {proxy_connect_timeout_s: 1}
 load:
   shop.local/: 410
   shop.local/cart: 195

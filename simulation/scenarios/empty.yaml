@@ -2,3 +2,4 @@
 extends: default
 empty: true
 title: An empty cluster
+settings: {proxy_connect_timeout_s: 0}

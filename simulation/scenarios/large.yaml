@@ -21,6 +21,7 @@ settings:
   controller_burst: 1000
   scheduler_qps: 500
   scheduler_burst: 1000
+  proxy_connect_timeout_s: 1
 load:
   shop.local/: 30000
   shop.local/cart: 14000

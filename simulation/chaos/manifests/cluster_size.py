@@ -53,7 +53,9 @@ def size_cluster(objects: list[Json], notes: list[Reason]) -> Json:
     }
     fields["worker"] = {"cpu": str(size["cpu"]), "memory": f"{size['memory']}Gi"}
     fields["settings"] = {
-        "max_pods_per_node": max(DEFAULT_PODS_PER_NODE, pods // surviving_workers)
+        "max_pods_per_node": max(DEFAULT_PODS_PER_NODE, pods // surviving_workers),
+        # The manifests say nothing about the ingress controller, so it has its real default.
+        "proxy_connect_timeout_s": 0,
     }
     return fields | {"workers": [{"zone": ZONES[each % 3]} for each in range(workers)]}
 

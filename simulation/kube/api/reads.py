@@ -86,7 +86,7 @@ def lookup_by_key(cluster: "ApiCluster", kind: str, key: str) -> AnyObject | Non
 def lookup_virtual(cluster: "ApiCluster", kind: str, key: str, verb: str) -> AnyObject | None:
     """Return an object that exists without being stored, if the verb can change it."""
     # The holder of a lease recreates it at its next heartbeat.
-    can_change = kind in (ROLE, BINDING, "ConfigMap", "GatewayClass", "ServiceCIDR") or (
+    can_change = kind in (ROLE, BINDING, "ConfigMap", "ServiceCIDR") or (
         kind == "Lease" and verb == "delete"
     )
     return lookup_by_key(cluster, kind, key) if can_change else None

@@ -16,13 +16,13 @@ from simulation.kube.limits import QUEUE_DELAY_MAX, UPSTREAM_TRIES_MAX
 MilliRate = int
 
 CONNECT_TIMEOUT: Duration = SECOND
-"""The lab's proxy-connect-timeout. ingress-nginx's default is 5 s."""
+"""How long the lab's load balancers wait for a connection. Ingress controllers and proxies have their own."""
 
 READ_TIMEOUT: Duration = 60 * SECOND
 """ingress-nginx's proxy-read-timeout, which is longer than any client in the lab waits."""
 
 SLOW_THRESHOLD: Duration = SECOND
-"""A response counts as slow from this latency, which equals one connect timeout."""
+"""A response counts as slow from this latency, which equals the shortest connect timeout."""
 
 RESPONSE_TIME: Duration = 8
 """How long a healthy endpoint takes to respond."""

@@ -15,8 +15,7 @@ from simulation.kube.rules.pods import matches_selector
 from simulation.kube.rules.unstructured import get_int, get_map, get_maps, get_string, get_strings
 
 GATEWAY_CONTROLLER = "gateway.nginx.org/nginx-gateway-controller"
-GATEWAY_CLASS = "nginx"
-"""The GatewayClass that every cluster has."""
+"""The ingress controller's pods serve the Gateways of any class that names this controller."""
 GROUP = "gateway.networking.k8s.io"
 INVALID_KIND, NOT_PERMITTED, NOT_FOUND = "InvalidKind", "RefNotPermitted", "BackendNotFound"
 HTTP_PROTOCOLS = ("HTTP", "HTTPS")
@@ -42,14 +41,14 @@ class Reader(Protocol):
 
 
 def is_served(classes: Iterable[Any], gateway: Unsimulated) -> bool:
-    """Return whether a Gateway uses the built-in class, or another class with the same controller."""
+    """Return whether a Gateway uses a class that the ingress controller serves."""
     class_name = get_string(get_map(gateway.rest, "spec"), "gatewayClassName")
-    served_classes = [
-        each.metadata.name
-        for each in classes
-        if get_string(get_map(each.rest, "spec"), "controllerName") == GATEWAY_CONTROLLER
-    ]
-    return class_name in (GATEWAY_CLASS, *served_classes)
+    return any(each.metadata.name == class_name and is_ingress_class(each) for each in classes)
+
+
+def is_ingress_class(gateway_class: AnyObject) -> bool:
+    """Return whether the ingress controller serves a GatewayClass."""
+    return get_string(get_map(gateway_class.rest, "spec"), "controllerName") == GATEWAY_CONTROLLER
 
 
 def is_envoy_class(gateway_class: AnyObject) -> bool:
@@ -60,7 +59,7 @@ def is_envoy_class(gateway_class: AnyObject) -> bool:
 def find_envoy_class(view: Reader, gateway: Unsimulated) -> AnyObject | None:
     """Return a Gateway's class, if it's one of Envoy Gateway's."""
     name = get_string(get_map(gateway.rest, "spec"), "gatewayClassName")
-    gateway_class = view.get("GatewayClass", name) if name != GATEWAY_CLASS else None
+    gateway_class = view.get("GatewayClass", name)
     return gateway_class if gateway_class is not None and is_envoy_class(gateway_class) else None
 
 

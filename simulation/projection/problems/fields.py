@@ -24,6 +24,7 @@ FIELDS = {
     "exit-zero": "command",
     "gateway": "parentRefs",
     "gateway-class": "gatewayClassName",
+    "gateway-no-class": "gatewayClassName",
     "gateway-host": "hostnames",
     "image": "image",
     "image-never": "imagePullPolicy",

@@ -246,11 +246,13 @@ def _explain_parent(view: View, route: AnyObject) -> Reason | None:
         return problem_reason("gateway-missing", gateway=key)
     if not gateways.has_controller(view, gateway):
         name = get_string(get_map(gateway.rest, "spec"), "gatewayClassName")
-        accepted_classes = filter(gateways.is_accepted_by_envoy, view.list("GatewayClass"))
         served_classes = [
-            gateways.GATEWAY_CLASS,
-            *(each.metadata.name for each in accepted_classes),
+            each.metadata.name
+            for each in view.list("GatewayClass")
+            if gateways.is_accepted_by_envoy(each) or gateways.is_ingress_class(each)
         ]
+        if not served_classes:
+            return problem_reason("gateway-no-class", gateway=key, name=name)
         return problem_reason(
             "gateway-class", gateway=key, name=name, served=join_names(served_classes)
         )

@@ -12,6 +12,7 @@ from simulation.scenarios.catalogue import content_of
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
 from tests.support.engine.blog import run
+from tests.support.engine.ingresses import NGINX_CLASS
 from tests.support.engine.terminals import open_lab, typed
 
 GATEWAY_API = "gateway.networking.k8s.io/v1"
@@ -74,6 +75,7 @@ def test_a_route_shows_each_backends_weight_and_share(lab):
     backends = [{"name": "web", "port": 80, "weight": 2}, {"name": "gone", "port": 80}]
     route = {"parentRefs": [{"name": "public"}], "rules": [{"backendRefs": backends}]}
     run(lab, "kubectl delete ingress shop")
+    apply(lab, GATEWAY_API, "GatewayClass", "nginx", NGINX_CLASS)
     apply(
         lab, GATEWAY_API, "Gateway", "public", {"gatewayClassName": "nginx", "listeners": listeners}
     )

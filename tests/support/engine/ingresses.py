@@ -3,6 +3,8 @@
 from simulation.lab.lab import Lab
 from tests.support.engine.terminals import typed
 
+NGINX_CLASS = {"controllerName": "gateway.nginx.org/nginx-gateway-controller"}
+"""The spec of a GatewayClass that the ingress controller serves."""
 KEY = """\
 -----BEGIN PRIVATE KEY-----
 MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQg43X8BxXqWTZh6fvb

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Applied
+from tests.support.engine.ingresses import NGINX_CLASS
 from tests.support.engine.terminals import typed
 
 
@@ -105,6 +106,10 @@ def gateway(class_name="nginx"):
     listeners = [{"name": "http", "port": 80, "protocol": "HTTP"}]
     spec = {"gatewayClassName": class_name, "listeners": listeners}
     return manifest("gateway.networking.k8s.io/v1", "Gateway", "main", spec=spec)
+
+
+def gateway_class():
+    return manifest("gateway.networking.k8s.io/v1", "GatewayClass", "nginx", spec=NGINX_CLASS)
 
 
 def route(backend="cart", **reference):
@@ -276,23 +281,30 @@ CASES = {
         "default/cart",
     ),
     "route backend": Case(
-        [gateway(), route("basket"), 1], [route(), 1],
+        [gateway_class(), gateway(), route("basket"), 1], [route(), 1],
         "source", "HTTPRoute default/new", "", "Service not found",
         "`new.local/` routes to Service `basket`, which doesn’t exist. This namespace has `*`.", "default/basket",
     ),
     "route grant": Case(
-        [gateway(), route(namespace="billing"), 1], [route(), 1],
+        [gateway_class(), gateway(), route(namespace="billing"), 1], [route(), 1],
         "source", "HTTPRoute default/new", "", "No ReferenceGrant",
         "`new.local/` routes to Service `cart` in another namespace. Create a ReferenceGrant in `billing` to allow that.",
         "billing/cart",
     ),
     "gateway": Case(
-        [route(), 1], [gateway(), 1],
+        [route(), 1], [gateway_class(), gateway(), 1],
         "source", "HTTPRoute default/new", CART, "No address",
         "The route attaches to Gateway `default/main`, which doesn’t exist.", "default/cart",
     ),
+    "no gateway class": Case(
+        [gateway(), route(), 1], [gateway_class(), 1],
+        "source", "HTTPRoute default/new", CART, "No address",
+        "Gateway `default/main` has the class `nginx`, but this cluster has no GatewayClass with a controller."
+        " Install Envoy Gateway, and create a class for it.",
+        "default/cart",
+    ),
     "gateway class": Case(
-        [gateway("istio"), route(), 1], [gateway(), 1],
+        [gateway_class(), gateway("istio"), route(), 1], [gateway_class(), gateway(), 1],
         "source", "HTTPRoute default/new", CART, "No address",
         "Gateway `default/main` has the class `istio`, which no controller serves. This cluster serves `nginx`.",
         "default/cart",

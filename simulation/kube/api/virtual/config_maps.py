@@ -125,8 +125,9 @@ users:
   user:
     tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
 """
+INGRESS_CONTROLLER = "ingress-nginx/ingress-nginx-controller"
 BUILT_IN_DATA: dict[str, dict[str, str]] = {
-    "ingress-nginx/ingress-nginx-controller": {},
+    INGRESS_CONTROLLER: {},
     "kube-system/coredns": {"Corefile": DEFAULT_COREFILE},
     "kube-system/kube-proxy": {
         "config.conf": _KUBE_PROXY_CONFIGURATION,
@@ -166,4 +167,7 @@ def build_config_map(cluster: CoreCluster, key: str) -> ConfigMap:
         creation_timestamp=0,
         resource_version=1,
     )
-    return ConfigMap(metadata=meta, data=BUILT_IN_DATA[key])
+    data = BUILT_IN_DATA[key]
+    if key == INGRESS_CONTROLLER and (seconds := cluster.settings.proxy_connect_timeout_s):
+        data = {"proxy-connect-timeout": str(seconds)}
+    return ConfigMap(metadata=meta, data=data)

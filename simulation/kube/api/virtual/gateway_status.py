@@ -1,4 +1,4 @@
-"""Statuses for the built-in GatewayClass, which are computed on read. Envoy Gateway stores its own."""
+"""Statuses of the Gateways that the ingress controller serves, which are computed on read. Envoy Gateway stores its own."""
 
 from typing import Any
 
@@ -8,11 +8,8 @@ from simulation.kernel.records import Json
 from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
-from simulation.kube.objects.meta import ObjectMeta
-from simulation.kube.rules import names
 from simulation.kube.rules.envoy_gateway import CONTROLLER_NAME
 from simulation.kube.rules.gateways import (
-    GATEWAY_CLASS,
     GATEWAY_CONTROLLER,
     MESSAGES,
     attachment_error,
@@ -20,11 +17,12 @@ from simulation.kube.rules.gateways import (
     find_listeners,
     find_parent,
     first_backend_error,
+    is_ingress_class,
     is_served,
     shared_hosts,
 )
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
-from simulation.kube.rules.unstructured import get_map, get_maps, get_string
+from simulation.kube.rules.unstructured import get_map, get_maps
 
 VERSION = "gateway.networking.k8s.io/v1"
 PENDING_CONDITION = {
@@ -37,22 +35,8 @@ PENDING_CONDITION = {
 
 
 def list_gateway_classes(cluster: CoreCluster) -> list[AnyObject]:
-    """Return the lab's built-in GatewayClass and those that users created."""
-    if not cluster.control_plane():
-        return []
-    meta = ObjectMeta(
-        name=GATEWAY_CLASS,
-        uid=names.generate_uid(cluster.dice, "GatewayClass", "", GATEWAY_CLASS, 0),
-        creation_timestamp=0,
-        generation=1,
-        resource_version=1,
-    )
-    built_in = Unsimulated(
-        meta, VERSION, {"spec": {"controllerName": GATEWAY_CONTROLLER}}, "GatewayClass"
-    )
-    stored = {each.metadata.name: each for each in _list_stored(cluster, "GatewayClass")}
-    by_name = {GATEWAY_CLASS: built_in} | stored
-    return [_with_class_status(cluster, by_name[name]) for name in sorted(by_name)]
+    """Return the GatewayClasses with their statuses."""
+    return [_with_class_status(cluster, each) for each in _list_stored(cluster, "GatewayClass")]
 
 
 def _list_stored(cluster: CoreCluster, kind: str) -> list[Unsimulated]:
@@ -60,7 +44,7 @@ def _list_stored(cluster: CoreCluster, kind: str) -> list[Unsimulated]:
 
 
 def _with_class_status(cluster: CoreCluster, gateway_class: Unsimulated) -> AnyObject:
-    if get_string(get_map(gateway_class.rest, "spec"), "controllerName") != GATEWAY_CONTROLLER:
+    if not is_ingress_class(gateway_class):
         return _with_pending_status(gateway_class, "Accepted")
     return _with_status(
         gateway_class, {"conditions": [_condition(cluster, gateway_class, "Accepted")]}

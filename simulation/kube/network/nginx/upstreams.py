@@ -13,7 +13,6 @@ from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.facts import Connection, EndpointLookup
 from simulation.kube.network.flows import (
     CLIENT_TIMEOUT,
-    CONNECT_TIMEOUT,
     LACKS_TLS,
     READ_TIMEOUT,
     REFUSES,
@@ -24,6 +23,7 @@ from simulation.kube.network.flows import (
 )
 from simulation.kube.network.hops import NO_RESPONSE, OUTSIDE, Hop, Request, Trace, add_fact
 from simulation.kube.network.ingress.annotations.options import Options
+from simulation.kube.network.ingress.connect_timeout import connect_timeout_of
 from simulation.kube.network.ingress.forwarding import forwarded_headers
 from simulation.kube.network.ingress.handler import affinity_cookie, hash_key, should_use_canary
 from simulation.kube.network.ingress.http_rules import (
@@ -188,7 +188,7 @@ def _proxy_pass(
     if cookie_value:
         ordered_targets.sort(key=lambda target: affinity_cookie(target.pod) != cookie_value)
     connection_trace = _try_upstreams(
-        key_of(context.controller), ordered_targets, options, hops, elapsed
+        cluster, key_of(context.controller), ordered_targets, options, hops, elapsed
     )
     connection_trace = replace(connection_trace, client=context.controller.status.pod_ip)
     trace = attach_response(cluster, connection_trace, context.request, path)
@@ -254,10 +254,15 @@ def max_tries(options: Options) -> int:
 
 
 def _try_upstreams(
-    controller: str, order: list[Target], options: Options, hops: list[Hop], elapsed: Duration
+    cluster: NetworkCluster,
+    controller: str,
+    order: list[Target],
+    options: Options,
+    hops: list[Hop],
+    elapsed: Duration,
 ) -> Trace:
     """Try endpoints in order until one responds, as nginx's proxy_next_upstream does."""
-    connect_timeout = options.connect_timeout or CONNECT_TIMEOUT
+    connect_timeout = connect_timeout_of(cluster, options)
     read_timeout = options.read_timeout or READ_TIMEOUT
     has_timed_out = False
     for target in order[: max_tries(options)]:

@@ -9,9 +9,11 @@ from collections.abc import Callable
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
-from simulation.kube.network.flows import CONNECT_TIMEOUT, READ_TIMEOUT, MilliRate, RetryPolicy
+from simulation.kube.cluster import CoreCluster
+from simulation.kube.network.flows import READ_TIMEOUT, MilliRate, RetryPolicy
 from simulation.kube.network.ingress.annotations import urls
 from simulation.kube.network.ingress.annotations.options import Options
+from simulation.kube.network.ingress.connect_timeout import connect_timeout_of
 from simulation.kube.network.ingress.handler import (
     AuthResponse,
     RequestHooks,
@@ -101,13 +103,13 @@ def split_traffic(
     return [(WeightedBackend(backend), rate - part), (WeightedBackend(canary.backend), part)]
 
 
-def build_retry_policy(options: Options, link_delay: Duration) -> RetryPolicy:
+def build_retry_policy(cluster: CoreCluster, options: Options, link_delay: Duration) -> RetryPolicy:
     """Return nginx's upstream timeouts and number of tries.
 
     Latency is measured from the user's first packet, but nginx's timeouts exclude the time to reach nginx.
     """
     return RetryPolicy(
-        options.connect_timeout or CONNECT_TIMEOUT,
+        connect_timeout_of(cluster, options),
         max_tries(options),
         link_delay + (options.read_timeout or READ_TIMEOUT),
     )

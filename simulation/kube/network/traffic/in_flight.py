@@ -67,7 +67,7 @@ def _lost_after_retries(cluster: NetworkCluster, name: str, pod: str, rate: Mill
     rule = destination_of(cluster, IngressController(controller, True, tables), name).rule
     if rule is None:
         return rate
-    policy = build_retry_policy(rule.options, 0)
+    policy = build_retry_policy(cluster, rule.options, 0)
     for backend in backends_of(rule):
         targets = resolve_upstream_targets(cluster, controller, tables, backend)
         if any(target.pod == pod and target.state != RESPONDS for target in targets):

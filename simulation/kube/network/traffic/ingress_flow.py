@@ -107,7 +107,7 @@ def solve_ingress_flow(
             responding_targets = [each for each in tried_targets if each.state == RESPONDS]
             targets = responding_targets[:1] or tried_targets
         weighted_targets = weight_targets(cluster.traffic.state.routes[name], backend, targets)
-        policy = build_retry_policy(options, link_delay)
+        policy = build_retry_policy(cluster, options, link_delay)
         flow_rates = _solve_with_connection_limit(
             part, weighted_targets, policy, options.rate_limit
         )

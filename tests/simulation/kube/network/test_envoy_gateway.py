@@ -80,7 +80,7 @@ def test_the_quick_start_works_with_the_install_file() -> None:
         INSTALL_COMMAND.split()[-1].replace("install", "quickstart"),
     )
     assert "downloads nothing" in cluster.run(INSTALL_COMMAND, f"{AVAILABLE} --timeout=5m")
-    assert cluster.run("kubectl get gatewayclass -o name").count("gatewayclass.") == 1
+    assert not cluster.run("kubectl get gatewayclass -o name")
 
     cluster.run(f"kubectl apply -f {quick_start} -n default", "wait 15s")
     printed = cluster.run(

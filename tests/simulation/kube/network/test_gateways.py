@@ -4,12 +4,18 @@ import msgspec
 import pytest
 
 from simulation.lab.lab import Lab
+from simulation.lab.upgrade import upgrade_world
 from tests.support.engine.capacity import Cluster
-from tests.support.engine.ingresses import CERTIFICATE, KEY
+from tests.support.engine.ingresses import CERTIFICATE, KEY, NGINX_CLASS
 from tests.support.engine.terminals import a_lab, typed
 
 VERSION = "apiVersion: gateway.networking.k8s.io/v1"
 GATEWAY = f"""\
+{VERSION}
+kind: GatewayClass
+metadata: {{name: nginx}}
+spec: {NGINX_CLASS}
+---
 {VERSION}
 kind: Gateway
 metadata: {{name: web-gateway}}
@@ -86,6 +92,21 @@ def test_a_gateway_gets_an_address(lab: Lab) -> None:
 
     assert row[:4] == ["web-gateway", "nginx", "203.0.113.10", "True"]
     assert typed(lab, "kubectl get gatewayclass").stdout.split()[4] == "nginx"
+
+
+def test_a_new_lab_has_no_class_and_serves_no_gateway() -> None:
+    lab = a_lab()
+    assert typed(lab, "kubectl get gatewayclass -o name").stdout == ""
+    typed(lab, "kubectl apply -f a.yaml", {"a.yaml": GATEWAY.partition("---")[2]})
+    row = typed(lab, "kubectl get gateway web-gateway --no-headers").stdout.split()
+    assert row[:3] == ["web-gateway", "nginx", "Unknown"]
+
+
+def test_a_stored_lab_keeps_its_class() -> None:
+    lab = a_lab()
+    upgrade_world(lab.world, engine=15)
+    typed(lab, "kubectl apply -f a.yaml", {"a.yaml": GATEWAY.partition("---")[2]})
+    assert "True" in typed(lab, "kubectl get gateway web-gateway").stdout
 
 
 def test_one_listener_redirects_and_the_other_answers(lab: Lab) -> None:

@@ -10,6 +10,7 @@ from simulation.kube.network.hops import Request
 from simulation.kube.network.trace import trace_from_outside
 from simulation.lab.commands.clients import Load
 from simulation.lab.lab import Lab
+from tests.support.engine.ingresses import NGINX_CLASS
 from tests.support.engine.terminals import a_lab, typed
 
 GROUP = "gateway.networking.k8s.io"
@@ -31,6 +32,7 @@ def apply(lab: Lab, kind: str, name: str, spec: Json, namespace: str = "default"
 
 def a_gateway(*listeners: Json) -> Lab:
     lab = a_lab()
+    apply(lab, "GatewayClass", "nginx", NGINX_CLASS)
     spec = {
         "gatewayClassName": "nginx",
         "listeners": [LISTENER | e for e in listeners or [FROM_ALL]],

@@ -4,9 +4,18 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.kube.network.hops import Request, Trace
+from simulation.kube.network.ingress.annotations.options import DEFAULT_OPTIONS
+from simulation.kube.network.ingress.connect_timeout import connect_timeout_of
+from simulation.kube.network.ingress.routing import match_rule
+from simulation.kube.network.ingress.tables import build_ingress_tables
 from simulation.kube.network.trace import trace_from_outside
+from simulation.kube.store.view import View
 from simulation.lab import commands
+from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
+from simulation.scenarios.catalogue import content_of
+from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.runner import first_snapshot
 from tests.support.engine.ingresses import an_ingress
 from tests.support.engine.terminals import a_lab, typed
 
@@ -83,3 +92,40 @@ def test_an_answer_after_the_read_timeout_does_not_count() -> None:
     assert not any(waits(each, "read timeout") for each in asked(lab, "plain.test"))
     assert not routes["plain.test/"].rates.failed
     assert set(routes["brief.test/"].rates.failed) == {"gave-up"}
+
+
+CONFIG_MAP = "configmap ingress-nginx-controller -n ingress-nginx"
+SET = f"kubectl patch {CONFIG_MAP} -p " + """'{"data": {"proxy-connect-timeout": %s}}'"""
+
+
+@pytest.mark.parametrize(
+    ("command", "seconds"),
+    [
+        (SET % '"4"', 4),
+        (SET % '"soon"', 5),
+        (SET % "null", 5),
+        (f"kubectl delete {CONFIG_MAP}", 5),
+    ],
+)
+def test_the_config_map_sets_the_connect_timeout_and_an_annotation_overrides_it(
+    command: str, seconds: int
+) -> None:
+    lab = a_lab_with({"do": "power-off", "node": a_node_of_web(a_lab())})
+    assert typed(lab, command).status == 0
+    lab.advance(lab.now + 2 * SECOND)
+
+    rule = match_rule(list(build_ingress_tables(View(lab.world.store)).rules), "plain.test", "/")
+    assert rule is not None
+    assert connect_timeout_of(lab.world, rule.options) == seconds * SECOND
+    assert {each.code for each in asked(lab, "plain.test")} == {0, 200}
+    routes = lab.world.traffic.state.routes
+    assert set(routes["plain.test/"].rates.failed) == {"gave-up"}
+    assert routes["patient.test/"].rates.slow
+
+
+@pytest.mark.parametrize(("scenario", "value"), [("default", "1"), ("empty", "")])
+def test_a_cluster_with_a_shorter_connect_timeout_shows_it(scenario: str, value: str) -> None:
+    lab = first_snapshot(Genesis(7, scenario, content_of(scenario), CREATED_AT)).thaw()
+    command = f"kubectl get {CONFIG_MAP} -o jsonpath={{.data.proxy-connect-timeout}}"
+    assert typed(lab, command).stdout == value
+    assert connect_timeout_of(lab.world, DEFAULT_OPTIONS) == int(value or 5) * SECOND

@@ -23,6 +23,7 @@ from simulation.kubectl.printers.ignored_fields import (
 from tests.support.engine.capacity import Cluster
 from tests.support.engine.field_reads import record_reads
 from tests.support.engine.gateways import API, HTTP, EnvoyCluster, filters, rule
+from tests.support.engine.ingresses import NGINX_CLASS
 from tests.support.engine.pods import EMPTY_DIR, apply, pod, sh, status, with_claim
 from tests.support.engine.terminals import a_lab, typed
 
@@ -132,7 +133,10 @@ def test_notes_depend_on_the_gateways_class(name: str, expected: list[str]) -> N
     route = manifest(f"{API}/v1", "HTTPRoute", parentRefs=[{"name": "a"}], rules=rules)
     lines = ("kubectl apply -f - <<END", json.dumps(gateway), "---", json.dumps(route), "END")
 
-    fields = noted_fields(EnvoyCluster("empty").run(*lines))
+    cluster = EnvoyCluster("empty")
+    cluster.put("GatewayClass", "nginx", NGINX_CLASS)
+
+    fields = noted_fields(cluster.run(*lines))
 
     assert sorted(fields) == sorted([*expected, "spec.rules.backendRefs.filters.requestMirror"])
 

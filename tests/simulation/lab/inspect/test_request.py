@@ -7,6 +7,7 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab import queries
 from simulation.lab.limits import SENDERS_MAX
+from tests.support.engine.ingresses import NGINX_CLASS
 from tests.support.engine.requests import apply, describe, failure, follow, run
 from tests.support.engine.terminals import a_lab, do, typed
 
@@ -37,6 +38,7 @@ def add_route(lab, parent="main"):
 
 def add_gateway(lab):
     listeners = [{"name": "http", "port": 80, "protocol": "HTTP"}]
+    apply(lab, GATEWAY_API, "GatewayClass", "nginx", NGINX_CLASS)
     apply(
         lab, GATEWAY_API, "Gateway", "main", {"gatewayClassName": "nginx", "listeners": listeners}
     )

@@ -32,7 +32,7 @@ MOVED, FOUND, PERMANENT_REDIRECT = 301, 302, 308
 REDIRECT_STATUSES = range(300, 309)
 UNLIMITED_TRIES = 2**31
 DEFAULT_COOKIE_NAME = "INGRESSCOOKIE"
-BODY_SIZE = "proxy-body-size"
+BODY_SIZE, CONNECT_TIMEOUT = "proxy-body-size", "proxy-connect-timeout"
 SIZE_PATTERN = re.compile(r"([0-9]{1,15})([bkmg]?)", re.IGNORECASE)
 SIZE_UNITS = {"k": 1_024, "m": MIB, "g": 1_024 * MIB}
 UNSIMULATED_PROTOCOLS = ("FCGI", "GRPC", "GRPCS")
@@ -129,7 +129,7 @@ DEFAULT_OPTIONS = Options()
 def parse_options(ingress: Ingress, sources: AnnotationResolver) -> Options:
     """Parse the annotations of an Ingress into options."""
     annotations = Annotations(ingress.metadata.annotations)
-    if not annotations.values and BODY_SIZE not in sources.settings:
+    if not annotations.values and sources.settings.keys().isdisjoint((BODY_SIZE, CONNECT_TIMEOUT)):
         return DEFAULT_OPTIONS
     redirect_to, redirect_code = _parse_redirect(annotations)
     namespace = ingress.metadata.namespace
@@ -151,7 +151,7 @@ def parse_options(ingress: Ingress, sources: AnnotationResolver) -> Options:
         login=login,
         allowed=annotations.networks("allowlist-source-range", "whitelist-source-range"),
         forbidden=annotations.networks("denylist-source-range"),
-        connect_timeout=annotations.number("proxy-connect-timeout") * SECOND,
+        connect_timeout=_parse_connect_timeout(annotations, sources),
         read_timeout=annotations.number("proxy-read-timeout") * SECOND,
         tries=_parse_tries(annotations),
         cookie=(annotations.text("session-cookie-name") or DEFAULT_COOKIE_NAME)
@@ -174,6 +174,12 @@ def parse_options(ingress: Ingress, sources: AnnotationResolver) -> Options:
         forwarded_prefix=_literal(annotations.text("x-forwarded-prefix")),
         body_size=_parse_size(annotations.text(BODY_SIZE), sources.settings.get(BODY_SIZE, "")),
     )
+
+
+def _parse_connect_timeout(annotations: Annotations, sources: AnnotationResolver) -> Duration:
+    configured = sources.settings.get(CONNECT_TIMEOUT, "")
+    default = int(configured) if INTEGER_PATTERN.fullmatch(configured) else 0
+    return annotations.number(CONNECT_TIMEOUT, default) * SECOND
 
 
 def _literal(text: str) -> str:

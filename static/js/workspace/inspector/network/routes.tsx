@@ -221,7 +221,7 @@ export function GatewayPanel({ kind, id }: Target): VNode {
         ) : (
           <Note level="bad">
             {sentence(
-              t("No controller in this lab handles the `{name}` class, so this Gateway has no address. Use `nginx`."),
+              t("No controller in this lab handles the `{name}` class, so this Gateway has no address."),
               { name },
             )}
           </Note>
