@@ -1,5 +1,6 @@
 """The terminal: editing, completion, pasting, copying, interrupting and keyboard focus."""
 
+import json
 import re
 
 import pytest
@@ -398,6 +399,23 @@ def test_a_long_paste_is_not_laid_out_line_by_line(visit: Visit) -> None:
     learner.wait_for_output(r"END\s+1000")
     metrics = devtools.send("Performance.getMetrics")["metrics"]
     assert next(each["value"] for each in metrics if each["name"] == "LayoutCount") < 500
+
+
+def test_a_new_entry_does_not_restyle_the_earlier_ones(visit: Visit) -> None:
+    learner = open_terminal(visit)
+    page, lines = learner.page, 1_000
+    paste(page, "# a comment\n" * lines + "echo $((6 * 7))\n")
+    learner.wait_for_output("42")
+    browser = page.context.browser
+    assert browser is not None
+
+    browser.start_tracing(page=page, categories=["devtools.timeline"])
+    paste(page, "echo $((7 * 7))\n")
+    learner.wait_for_output("49")
+    events = json.loads(browser.stop_tracing())["traceEvents"]
+
+    restyles = [each["args"] for each in events if each["name"] == "UpdateLayoutTree"]
+    assert 0 < max(each.get("elementCount", 0) for each in restyles) < lines
 
 
 def test_a_reloaded_page_returns_to_its_running_command(visit: Visit) -> None:
