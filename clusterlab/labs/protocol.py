@@ -84,12 +84,14 @@ def build_host_message(
 
 
 def without_diagnosis(message: dict[str, Any]) -> dict[str, Any]:
-    """Return a message whose answer names no cause. Raise Refused if that's all that it asks for."""
-    # A lab that started before its task was protected would run these commands.
-    is_trace = str(message.get("line", "")).split()[:1] in (["request"], ["trace"])
-    if is_trace or ("ask" in message and message["ask"] not in PLAIN_QUERIES):
+    """Return a message whose answer names no cause. Raise Refused if that's all that it asks for.
+
+    A task's protection can begin after its lab has opened, so the engine learns of it from each message.
+    """
+    if "ask" in message and message["ask"] not in PLAIN_QUERIES:
         raise Refused("homework-no-diagnosis")
-    return message | {"plain": True} if "ask" in message else message
+    is_marked = "ask" in message or message.get("do") == "kubectl"
+    return message | {"plain": True} if is_marked else message
 
 
 def _convert(message: dict[str, Any], role: str, actor: str, socket: str) -> Message:

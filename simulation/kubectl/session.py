@@ -189,6 +189,8 @@ class Session(State):
     """The objects shown in the output, including by child sessions. Only set for top-level sessions in On call mode."""
     operation: Operation | msgspec.UnsetType = msgspec.UNSET
     """For a helm command: its remaining steps."""
+    is_protected: bool | msgspec.UnsetType = msgspec.UNSET
+    """Set for a top-level session that runs as it would in a protected lab."""
 
     @property
     def command_line(self) -> str:

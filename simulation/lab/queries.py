@@ -57,12 +57,14 @@ def answer(lab: Lab, question: dict[str, Any]) -> Any:
     handler = _QUESTIONS.get(str(question.get("ask")))
     if handler is None:
         raise Refused("question-unknown", ask=str(question.get("ask"))[:40])
+    # The server asks for `plain` while a task is protected, which may begin after its lab has opened.
+    is_plain = bool(question.get("plain"))
     try:
-        found = handler(lab, question)
+        with lab.sessions.protect(is_plain):
+            found = handler(lab, question)
     except (KeyError, TypeError, ValueError) as problem:
         raise Refused("command-malformed", detail=str(problem)[:200]) from None
-    # The server asks for `plain` while a task is protected, which may begin after its lab has opened.
-    is_plain = question.get("plain") or lab.sessions.state.is_exam is True
+    is_plain |= lab.sessions.state.is_exam is True
     return remove_diagnoses(question["ask"], found) if is_plain else found
 
 

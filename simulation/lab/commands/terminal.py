@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from msgspec import UNSET, UnsetType
+
 from simulation.kernel.reasons import Refused
 from simulation.kube.objects.kinds import KINDS
 from simulation.lab.commands.base import CommandRecord
@@ -16,6 +18,8 @@ class Kubectl(CommandRecord, frozen=True, tag="kubectl"):
 
     argv: tuple[str, ...]
     files: dict[str, str] = {}
+    plain: bool | UnsetType = UNSET
+    """Set while the lab's task is protected. It's journaled, so a replay refuses the same diagnoses."""
 
     def run(self, world: TerminalWorld, id: str, actor: str) -> None:
         """Start the session."""
@@ -29,7 +33,7 @@ class Kubectl(CommandRecord, frozen=True, tag="kubectl"):
         )
         if files_bytes > FILES_BYTES_MAX:
             raise Refused("files-too-large", limit_bytes=FILES_BYTES_MAX)
-        world.sessions.start(world, id, self.argv, self.files)
+        world.sessions.start(world, id, self.argv, self.files, is_protected=self.plain is True)
 
 
 class Cancel(CommandRecord, frozen=True, tag="cancel"):

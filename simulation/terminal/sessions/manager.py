@@ -70,6 +70,16 @@ class SessionManager:
         finally:
             self.attached_files = before
 
+    @contextmanager
+    def protect(self, is_protected: bool) -> Iterator[None]:
+        """Treat the lab as protected within the block, if asked to."""
+        before = self.state.is_protected
+        self.state.is_protected = is_protected or before
+        try:
+            yield
+        finally:
+            self.state.is_protected = before
+
     # --- requests from clients
 
     def start(
@@ -80,6 +90,7 @@ class SessionManager:
         files: dict[str, str],
         parent: str = "",
         folder: str = "",
+        is_protected: bool = False,
     ) -> None:
         """Start a command. Raise Refused if too many are running.
 
@@ -100,6 +111,7 @@ class SessionManager:
             session.folder = folder or current_directory(world)
         if world.is_on_call and not parent:
             session.sightings = Sightings()
+        session.is_protected = is_protected or UNSET
         self.state.sessions[id] = session
         with nullcontext() if parent else self._count_repeats(world, argv):
             self._step(world, session, lambda: self._start_session(world, session))
@@ -152,8 +164,9 @@ class SessionManager:
         line = self._root_session(session)
         is_outermost = not is_limited()
         budget = _line_budget(line, world.now) if is_outermost else nullcontext()
+        protection = self.protect(line.is_protected is True)
         try:
-            with _tracking_sightings(line), budget, collect_messages(session.messages):
+            with protection, _tracking_sightings(line), budget, collect_messages(session.messages):
                 step()
         except (BudgetExceeded, RecursionError) as problem:
             if not is_outermost:

@@ -26,7 +26,7 @@ from clusterlab.practice import attempts, task_labs
 from clusterlab.runtime.limits import PICTURE_TEXT_BYTES_MAX
 from clusterlab.runtime.messaging import publisher
 from clusterlab.runtime.models import Link
-from simulation.lab import queries
+from simulation.lab import commands, queries
 from simulation.lab.commands.terminal import Kubectl
 from tests.support.server.assignments import (
     DAY_S,
@@ -321,7 +321,6 @@ def test_a_protected_lab_refuses_to_diagnose(is_student: bool) -> None:
     watcher = Link.objects.create(lab=link.lab, role=Link.VIEWER)
     for each, question in (
         *((link, {"ask": name}) for name in ("request", "why", "download", "senders")),
-        (link, {"ask": "line", "line": "request web"}),
         (watcher, {"ask": "why"}),
     ):
         answer = async_to_sync(first_answer)(each, question | {"id": "q1"})
@@ -348,6 +347,25 @@ def test_the_inspector_gets_no_diagnosis_from_a_protected_lab() -> None:
     answer = queries.answer(lab, without_diagnosis(question | {"plain": False}))
 
     assert "other-labels" not in str(answer) and answer["network"]["ready"]["count"] == 0
+
+
+@pytest.mark.parametrize("verb", ["request", "trace"])
+def test_a_lab_that_opened_before_its_protection_refuses_diagnoses_in_any_line(verb: str) -> None:
+    lab = Candidate().open().row.work.start_snapshot.thaw()
+    refusal = f"{verb}: not available"
+    lines = ("X", "true; X", "X | cat", "(X)", "echo $(X)", "eval X", "bash -c 'X'", "sleep 2; X")
+    for number, each in enumerate((*lines, "echo X > ask.sh; sleep 2; bash ask.sh")):
+        line, id = each.replace("X", f"{verb} web"), f"c{number}"
+        answer = queries.answer(lab, without_diagnosis({"ask": "line", "line": line}))
+        assert answer["waits"] or refusal in str(answer), line
+
+        sent = without_diagnosis({"do": "kubectl", "argv": ["bash", "-c", line], "plain": False})
+        journaled = json.dumps(commands.to_json(commands.parse(sent)))
+        lab.submit(commands.parse(json.loads(journaled)), id, "me")
+        lab.advance(lab.now + 3_000)
+        assert refusal in str(lab.sessions.output_since(id, 0)), line
+
+    assert refusal not in str(queries.answer(lab, {"ask": "line", "line": f"{verb} web"}))
 
 
 def test_a_protected_survival_challenge_keeps_its_chaos_test() -> None:
