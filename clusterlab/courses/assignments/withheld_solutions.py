@@ -46,7 +46,7 @@ def withhold(person_id: int, names: set[str], lesson: str) -> dict[str, Withheld
     assigned = {name for each in assignments if each.kind != LESSONS for name in each.items}
     # A copy's solution may still solve its original, and the other copies.
     originals = private_tasks.find_originals(names | assigned) if assigned else {}
-    open_exams = [each for each in assignments if _can_take(each, person_id)]
+    open_exams = list(_find_open_exams(assignments, person_id))
     challenge_tasks = cache(disclosure.challenge_tasks)
 
     def covers(assignment: Assignment, name: str) -> bool:
@@ -58,7 +58,8 @@ def withhold(person_id: int, names: set[str], lesson: str) -> dict[str, Withheld
 
     def find_reasons(name: str) -> Iterator[Withheld]:
         covering = [each for each in assignments if covers(each, name)]
-        yield from (_hide_for_exam(each, name, each in covering) for each in open_exams)
+        for exam, own_due_at in open_exams:
+            yield _hide_for_exam(exam, own_due_at, name, exam in covering)
         for reason in (_hide_until_due, _protect, _hide_while_running):
             yield from (reason(each, name) for each in covering)
 
@@ -97,7 +98,7 @@ def _hide_until_due(assignment: Assignment, name: str) -> Withheld:
 
 
 def _protect(assignment: Assignment, name: str) -> Withheld:
-    if not _protects(assignment) or _is_early_alert(assignment, name):
+    if not assignment.protects or _is_early_alert(assignment, name):
         return Withheld()
     # Outside a course, only its author can open a private task.
     if (is_authored(name) and not assignment.is_own) or _has_passed(assignment.latest_due_at):
@@ -121,26 +122,37 @@ def _explain_protection(assignment: Assignment, name: str, end: datetime | None)
     return str(dated % {"day": day} if day else plain)
 
 
-def _can_take(exam: Assignment, person_id: int) -> bool:
-    """Return whether an exam that hides solutions is open to a person, and note their own due date on it."""
-    is_hiding = exam.kind == EXAM and exam.is_own and exam.hides_solutions
-    if not (is_hiding and scoring.accepts_work(exam, exam.latest_due_at)):
-        return False
-    adjustment = exam.adjustments.filter(student__person=person_id).first()
-    exam.own_due_at = scoring.own_due_date(exam, adjustment)
-    if (adjustment and adjustment.is_excused) or not scoring.accepts_work(exam, exam.own_due_at):
-        return False
+def _find_open_exams(
+    assignments: list[Assignment], person_id: int
+) -> Iterator[tuple[Assignment, datetime | None]]:
+    """Yield the exams that hide solutions and that a person can still take, each with their own due date."""
+    for exam in assignments:
+        is_hiding = exam.kind == EXAM and exam.is_own and exam.hides_solutions
+        if not (is_hiding and scoring.accepts_work(exam, exam.latest_due_at)):
+            continue
+        adjustment = exam.adjustments.filter(student__person=person_id).first()
+        due_at = scoring.own_due_date(exam, adjustment)
+        is_excused = adjustment and adjustment.is_excused
+        if (
+            not is_excused
+            and scoring.accepts_work(exam, due_at)
+            and not _has_taken(exam, person_id)
+        ):
+            yield exam, due_at
+
+
+def _has_taken(exam: Assignment, person_id: int) -> bool:
     unfinished = Attempt.objects.filter(assigned__submission=OuterRef("pk"), finished_at=None)
     is_done = Q(is_finished=True) | Q(~Exists(unfinished), is_grading=True)
-    return not Submission.objects.filter(
-        is_done, assignment=exam, student__person=person_id
-    ).exists()
+    return Submission.objects.filter(is_done, assignment=exam, student__person=person_id).exists()
 
 
-def _hide_for_exam(assignment: Assignment, name: str, is_on_it: bool) -> Withheld:
+def _hide_for_exam(
+    assignment: Assignment, own_due_at: datetime | None, name: str, is_on_it: bool
+) -> Withheld:
     """Withholding only an open exam's own solutions would point at its tasks."""
     # An exam that allows late starts never closes, so it can't keep withholding everything.
-    is_hidden = name and (is_on_it or not _has_passed(assignment.own_due_at))
+    is_hidden = name and (is_on_it or not _has_passed(own_due_at))
     # Withholding an alert closes it in On call, which an exam without alerts has no reason to do.
     if not is_hidden or (_is_alert(name) and not assignment.alerts):
         return Withheld()
@@ -169,13 +181,6 @@ def _is_early_alert(assignment: Assignment, name: str) -> bool:
 
 def _has_passed(moment: datetime | None) -> bool:
     return moment is not None and moment < dates.now()
-
-
-def _protects(assignment: Assignment) -> bool:
-    """This is PROTECTS, for a row that has been loaded."""
-    if assignment.kind == EXAM:
-        return bool(assignment.hides_solutions and not assignment.is_released)
-    return bool(assignment.kind == TASKS and assignment.purpose == FOR_GRADE)
 
 
 def _has_challenge_left(assignment: Assignment, person_id: int, lesson: str) -> bool:
@@ -217,7 +222,9 @@ def _load_assignments(person_id: int) -> list[Assignment]:
 def _annotate() -> QuerySet[Assignment]:
     latest = Subquery(_extensions().order_by("-due_at").values("due_at")[:1])
     return Assignment.active.annotate(
-        is_running=Q(pk__in=_running_exams()), latest_due_at=Coalesce(latest, "due_at")
+        protects=PROTECTS,
+        is_running=Q(pk__in=_running_exams()),
+        latest_due_at=Coalesce(latest, "due_at"),
     )
 
 
