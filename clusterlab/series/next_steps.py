@@ -4,7 +4,6 @@ from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
-from django.db.models import Exists, OuterRef
 from django.dispatch import receiver
 from django.urls import reverse
 from django.utils.translation import get_language, gettext
@@ -19,7 +18,7 @@ from clusterlab.lessons.pages.left_off import (
     find_job_step,
 )
 from clusterlab.lessons.runs import own_shop
-from clusterlab.practice import attempts, coursework
+from clusterlab.practice import attempts
 from clusterlab.practice.history import last_worked_at
 from clusterlab.practice.models import PRACTICE, AttemptTask
 from clusterlab.series import progress
@@ -38,9 +37,7 @@ class Place:
     """A learner's place in a series, from one query."""
 
     def __init__(self, person: Person | None, series: Series) -> None:
-        is_assigned = Exists(coursework.hooks.all_assigned().filter(pk=OuterRef("attempt")))
-        rows = progress.list_rows(person, series).annotate(is_assigned=is_assigned)
-        rows = rows.select_related("attempt").defer("variant", "result", "receipt")
+        rows = progress.annotate_rows(person, series).defer("variant", "result", "receipt")
         self.person, self.steps = person, series.list_steps()
         self.rows: list[Any] = sorted(rows, key=lambda row: (_has_work(row), last_worked_at(row)))
         self.won = {row.name for row in self.rows if progress.is_won(row)}
@@ -51,11 +48,9 @@ class Place:
         self.upcoming = next(iter(self.steps[furthest:]), None)
         """The step after the furthest win."""
 
-    def find_open_row(self, step: Step) -> AttemptTask | None:
+    def row_to_continue(self, step: Step) -> AttemptTask | None:
         """Return the attempt that a link can continue. Starting the step decides about one that was only looked at."""
-        rows = (each for each in reversed(self.rows) if each.name == step.task_name)
-        is_open = (e for e in rows if not (e.attempt.finished_at or e.is_assigned))
-        return next((e for e in is_open if e.commands or e is self.latest), None)
+        return progress.find_open_row(self.rows, step, lambda row: row is self.latest)
 
     @property
     def latest_step(self) -> Step | None:
@@ -66,7 +61,7 @@ class Place:
     def today(self) -> Step | None:
         """The latest step if it's waiting for a win, or else the upcoming one."""
         step = self.latest_step
-        is_waiting = step and step.task_name not in self.won and self.find_open_row(step)
+        is_waiting = step and step.task_name not in self.won and self.row_to_continue(step)
         return step if is_waiting else self.upcoming
 
 
@@ -108,7 +103,7 @@ def next_day(place: Place) -> NextStep | None:
     text = WEEK.day_of(today).texts[get_language()]
     title, quote = f"{text.title}: {text.subject}", f"“{text.owner}”"
     step = partial(NextStep, kind=DAY, title=title, sentence=quote)
-    if row := place.find_open_row(today):
+    if row := place.row_to_continue(today):
         label = gettext("Continue %(day)s") % {"day": text.title}
         return step(label=label, href=reverse("attempt", args=[row.attempt_id]))
     label = gettext("Start %(day)s") % {"day": text.title} if latest else gettext("Start the week")
@@ -123,7 +118,7 @@ def describe_job(place: Place, job: Step) -> NextStep:
     step = partial(
         NextStep, kind=JOB, title=text.title, sentence=text.summary, minutes=task.definition.minutes
     )
-    if row := place.find_open_row(job):
+    if row := place.row_to_continue(job):
         href = reverse("attempt", args=[row.attempt_id])
         return step(label=gettext("Continue job %(number)s") % number, href=href)
     return step(
@@ -165,7 +160,7 @@ def _list_jobs(place: Place) -> list[Activity]:
     is_won = job.task_name in place.won
 
     def go_on() -> NextStep | None:
-        if place.find_open_row(job):
+        if place.row_to_continue(job):
             return describe_job(place, job)
         return offer_night(place.person, job) if is_won else None
 

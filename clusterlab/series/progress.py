@@ -3,10 +3,11 @@
 A learner's shop isn't stored. It's all of their wins, combined in the order of the steps, so no win replaces another.
 """
 
+from collections.abc import Callable, Iterable
 from functools import lru_cache
 from typing import NamedTuple
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from msgspec.structs import replace
 
 from clusterlab.accounts.models import Person
@@ -129,25 +130,27 @@ def carry_over(person: Person | None, step: Step, task: Task, wants_known: bool 
     return replace(with_shop(task, text), origin=origin)
 
 
-def list_open_rows(person: Person | None, series: Series) -> QuerySet[AttemptTask]:
-    """Return the attempts that a series can continue. Assigned work is continued from its assignment, which may be gone."""
-    rows = list_rows(person, series).filter(attempt__finished_at=None)
-    return rows.exclude(attempt__in=coursework.hooks.all_assigned())
+def annotate_rows(person: Person | None, series: Series) -> QuerySet[AttemptTask]:
+    """Return a learner's attempts, as `find_open_row` needs them.
 
-
-def find_open_row(person: Person | None, step: Step, task: Task) -> AttemptTask | None:
-    """Return the attempt to continue instead of starting `task`.
-
-    An attempt with work in it always continues. One that was only looked at does unless its file is out of date.
+    Assigned work isn't open. It's continued from its assignment, which may be gone.
     """
-    rows = list_open_rows(person, step.series).filter(name=step.task_name).select_related("attempt")
-    if task.origin == CHOSEN:
-        rows = rows.filter(won_shop="")
-    worked: AttemptTask | None = rows.filter(
-        ~Q(won_shop="") | ~Q(commands=[]) | Q(lab__head__gt=0)
-    ).last()
-    if row := worked or rows.last():
-        is_current = row.task.files[SHOP_FILE] == task.files[SHOP_FILE]
-        if worked or is_current or row.task.origin == CHOSEN:
-            return row
-    return None
+    is_assigned = Exists(coursework.hooks.all_assigned().filter(pk=OuterRef("attempt")))
+    return (
+        list_rows(person, series)
+        .select_related("attempt")
+        .annotate(
+            is_open=Q(~is_assigned, attempt__finished_at=None),
+            is_begun=~Q(won_shop="") | ~Q(commands=[]) | Q(lab__head__gt=0),
+        )
+    )
+
+
+def find_open_row(
+    rows: Iterable[AttemptTask], step: Step, is_current: Callable[[AttemptTask], bool]
+) -> AttemptTask | None:
+    """Return a step's last attempt with work in it, or else the last one that was looked at, if it's still current."""
+    found = [each for each in rows if each.name == step.task_name and each.is_open]
+    if begun := [each for each in found if each.is_begun]:
+        return begun[-1]
+    return found[-1] if found and is_current(found[-1]) else None

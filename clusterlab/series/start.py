@@ -9,8 +9,10 @@ from django.views.decorators.http import require_POST
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
+from clusterlab.content.tasks.schema import Task
+from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.practice import actions, attempts
-from clusterlab.practice.models import PRACTICE, Attempt
+from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
 from clusterlab.practice.views import refusal_page
 from clusterlab.series import progress
 from clusterlab.series.catalog import WEEK, Step, find_step
@@ -34,19 +36,29 @@ def open_step(request: HttpRequest, step: Step, wants_known: bool, query: str = 
     task = progress.carry_over(person, step, step.series.build_task(step), wants_known)
     try:
         actions.require_no_exam(person)
-        if (row := progress.find_open_row(person, step, task)) is None:
+        if (attempt := _find_attempt(person, step, task)) is None:
             actions.require_room(request)
     except actions.Refusal as refusal:
         return refusal_page(request, refusal)
     person, token = visitors.get_or_create_person(request)
 
-    def find_open(locked: Person) -> Attempt | None:
-        # A simultaneous request may have started it already.
-        found = progress.find_open_row(locked, step, task)
-        return found and found.attempt
-
-    attempt = (
-        row.attempt if row else attempts.start_attempt(person, PRACTICE, [task], admit=find_open)
+    # A simultaneous request may have started it already.
+    attempt = attempt or attempts.start_attempt(
+        person, PRACTICE, [task], admit=lambda locked: _find_attempt(locked, step, task)
     )
     url = f"{attempts.resume_url(attempt)}?{query}".rstrip("?")
     return visitors.set_person_cookie(redirect(url), token)
+
+
+def _find_attempt(person: Person | None, step: Step, task: Task) -> Attempt | None:
+    """Return the attempt to continue instead of starting `task`. One that was only looked at needs an up-to-date file."""
+
+    def is_current(row: AttemptTask) -> bool:
+        return bool(
+            row.task.files[SHOP_FILE] == task.files[SHOP_FILE] or row.task.origin == progress.CHOSEN
+        )
+
+    rows = progress.annotate_rows(person, step.series).filter(name=step.task_name)
+    rows = rows.filter(won_shop="") if task.origin == progress.CHOSEN else rows
+    row = progress.find_open_row(rows, step, is_current)
+    return row and row.attempt
