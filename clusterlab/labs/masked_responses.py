@@ -9,7 +9,12 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils.translation import gettext
 
 from clusterlab.labs.links import get_link_or_404
-from clusterlab.runtime.masking.lab_secrets import LabSecrets, load_mask, save_mask
+from clusterlab.runtime.masking.lab_secrets import (
+    LabSecrets,
+    load_mask,
+    load_stored_mask,
+    save_mask,
+)
 from clusterlab.runtime.models import Link
 from clusterlab.runtime.storage import archive
 from simulation.kernel.meter import TooMuchWork
@@ -27,7 +32,8 @@ def masks_secrets(view: View) -> View:
         if not link or link.role != Link.VIEWER:
             return response
         if (mask := load_mask(link.lab_id)) is None:
-            mask = LabSecrets(archive.restore(link.lab).universe).current_mask()
+            universe = archive.restore(link.lab).universe
+            mask = LabSecrets(universe, load_stored_mask(link.lab)).current_mask()
             save_mask(link.lab_id, mask, replaces=False)
         is_zipped = response.get("Content-Encoding") == "gzip"
         body = gzip.decompress(response.content) if is_zipped else response.content

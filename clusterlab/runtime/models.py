@@ -115,6 +115,13 @@ class StoredLine(models.Model):
     content = models.BinaryField()
 
 
+class StoredMask(models.Model):
+    """The secret values that a lab has had (masking/lab_secrets.py). Its old output outlasts the copy in Redis."""
+
+    lab = models.OneToOneField(Lab, on_delete=models.CASCADE, primary_key=True, related_name="+")
+    content = models.BinaryField()
+
+
 class Checkpoint(models.Model):
     """The state of a lab after a journal row."""
 

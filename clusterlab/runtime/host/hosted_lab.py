@@ -17,7 +17,8 @@ from clusterlab.runtime.host.frames import FrameStream
 from clusterlab.runtime.host.line_queue import LineQueue
 from clusterlab.runtime.host.playback import Playback
 from clusterlab.runtime.labs import lookback
-from clusterlab.runtime.masking.lab_secrets import LabSecrets, load_mask
+from clusterlab.runtime.masking.lab_mask import LabMask
+from clusterlab.runtime.masking.lab_secrets import LabSecrets
 from clusterlab.runtime.masking.viewer_lines import check_viewer_query
 from clusterlab.runtime.messaging import api_protocol
 from clusterlab.runtime.messaging.mailbox import Message, build_refusal, refuse_message
@@ -63,7 +64,12 @@ class HostedLab(Playback):
     """A lab and everything that its host tracks about it."""
 
     def __init__(
-        self, row: LabRow, restored: RestoredLab, pace: pacer.Pace, is_exam: bool = False
+        self,
+        row: LabRow,
+        restored: RestoredLab,
+        pace: pacer.Pace,
+        is_exam: bool,
+        mask: LabMask | None,
     ) -> None:
         super().__init__(row, restored, pace)
         self.id, self.epoch, self.seq = row.id, row.epoch, row.head
@@ -90,7 +96,7 @@ class HostedLab(Playback):
         """Whether the journal has an entry that this lab hasn't applied. A stale lab must be replayed."""
         self.slow_answer: SlowAnswer | None = None
         self.bans = crashes.Bans(row.id)
-        self.secrets = LabSecrets(self.universe, load_mask(row.id))
+        self.secrets = LabSecrets(self.universe, mask)
         # Hosts run without the garbage collector, so a reference cycle would leak the lab.
         self.api = ApiQueue(weakref.proxy(self), self.bans, self.secrets)
         self.typed, self.reporter = LineQueue(), Reporter(row.id)
@@ -375,10 +381,10 @@ class HostedLab(Playback):
     # --- saving
 
     def should_save(self, now_s: float) -> bool:
-        """Return whether the lab's pace, lines or checkpoint are due to be saved."""
+        """Return whether the lab's pace, lines, mask or checkpoint are due to be saved."""
         if now_s < self.store_at:
             return False
-        has_news = self.pace_changed or bool(self.reads.unsaved)
+        has_news = self.pace_changed or bool(self.reads.unsaved) or self.secrets.needs_storing
         return has_news or self.is_checkpoint_due()
 
     def is_checkpoint_due(self) -> bool:

@@ -21,6 +21,7 @@ from clusterlab.runtime.host import persistence, recycler
 from clusterlab.runtime.host.hosted_lab import HostedLab
 from clusterlab.runtime.host.memory_gate import MemoryGate, load_demand
 from clusterlab.runtime.host.pulse import Pulse
+from clusterlab.runtime.masking.lab_secrets import load_mask, load_stored_mask
 from clusterlab.runtime.messaging import mailbox, publisher
 from clusterlab.runtime.models import Lab as LabRow
 from clusterlab.runtime.models import Link
@@ -325,7 +326,8 @@ class LabManager:
             is_exam = restored.universe.sessions.state.is_exam is True or self.storage.do(
                 row.links.filter(role=Link.EXAMINEE).exists
             )
-            hosted = HostedLab(row, restored, pacer.load_pace(row.pace), is_exam)
+            mask = load_mask(lab) or self.storage.do(partial(load_stored_mask, row))
+            hosted = HostedLab(row, restored, pacer.load_pace(row.pace), is_exam, mask)
             snapshot = publisher.encode_message(
                 lab, hosted.snapshot(), hosted.secrets.current_mask()
             )
@@ -359,6 +361,7 @@ class LabManager:
             persistence.write_checkpoint(self.storage, hosted)
         persistence.save_pace(self.storage, hosted)
         persistence.save_lines(self.storage, hosted)
+        persistence.save_secrets(self.storage, hosted)
         # Remove the lab last. If the release fails, the lab stays hosted and the release is retried.
         self.storage.do(partial(ownership.release_lab, hosted.id, self.name, hosted.epoch))
         self.labs.pop(hosted.id, None)
@@ -404,6 +407,7 @@ class LabManager:
             mailbox.wake("")
             for hosted in self.labs.values():
                 persistence.save_lines(self.storage, hosted)
+                persistence.save_secrets(self.storage, hosted)
         except OUTAGE_ERRORS as problem:
             log.warning("Could not save %s labs during shutdown: %s", len(leaving), problem)
         self.labs.clear()

@@ -9,16 +9,18 @@ from django.db import transaction
 from clusterlab import clock
 from clusterlab.runtime import limits, pacer
 from clusterlab.runtime.host.hosted_lab import SAVE_TIME_PERIOD_S, HostedLab
+from clusterlab.runtime.masking.lab_secrets import store_mask
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.storage import archive, read_lines
 from clusterlab.runtime.storage.database import Storage
 
 
 def save_if_due(storage: Storage, hosted: HostedLab) -> None:
-    """Save whichever of a lab's pace, lines and checkpoint are due."""
+    """Save whichever of a lab's pace, lines, mask and checkpoint are due."""
     if hosted.pace_changed:
         save_pace(storage, hosted)
     save_lines(storage, hosted)
+    save_secrets(storage, hosted)
     if hosted.is_checkpoint_due():
         write_checkpoint(storage, hosted)
         hosted.save_time_at = clock.monotonic() + SAVE_TIME_PERIOD_S
@@ -69,6 +71,14 @@ def save_lines(storage: Storage, hosted: HostedLab) -> None:
     if lines := hosted.reads.unsaved:
         storage.do(partial(read_lines.save, hosted.id, list(lines)))
         lines.clear()
+
+
+def save_secrets(storage: Storage, hosted: HostedLab) -> None:
+    """Save a lab's mask if it has changed."""
+    mask = hosted.secrets.current_mask()
+    if hosted.secrets.needs_storing:
+        storage.do(partial(store_mask, hosted.id, hosted.epoch, mask))
+        hosted.secrets.stored = mask
 
 
 def save_pace(storage: Storage, hosted: HostedLab) -> None:

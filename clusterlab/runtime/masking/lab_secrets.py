@@ -1,7 +1,7 @@
 """Follows a running lab's Secrets, and keeps its mask up to date.
 
 A value stays masked after its Secret has changed or gone, because pods, logs and the lab's past may still have it.
-Redis holds a copy of the mask, for web processes and for the lab's next host.
+Web processes and the lab's next host read the mask from Redis, or from the database once Redis has forgotten it.
 """
 
 import logging
@@ -12,11 +12,14 @@ from contextlib import suppress
 
 import msgspec
 import redis
+from django.db import transaction
 
 from clusterlab import clock
 from clusterlab.runtime import keys, limits
 from clusterlab.runtime.masking.lab_mask import LabMask
 from clusterlab.runtime.masking.secret_values import find_entries
+from clusterlab.runtime.models import Lab as LabRow
+from clusterlab.runtime.models import StoredMask
 from simulation.kernel.meter import Meter, TooMuchWork
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
@@ -40,6 +43,8 @@ class LabSecrets:
         self._values: set[str] = set()
         self._characters_max = limits.MASK_CHARACTERS_MAX
         self._saved: tuple[LabMask | None, float] = (None, 0.0)
+        self.stored: LabMask | None = None
+        """The mask that this host last wrote to the database."""
         self._start()
         self._add(self._take_entries())
 
@@ -66,6 +71,11 @@ class LabSecrets:
             if names:
                 self._mask = LabMask(self._mask.entries, names | self._mask.names)
         return self._mask
+
+    @property
+    def needs_storing(self) -> bool:
+        """Whether the database lacks the mask. Most labs have no Secrets, and need no row."""
+        return bool(self._mask.entries) and self._mask is not self.stored
 
     def save(self, lab_id: str) -> None:
         """Copy the mask to Redis if it has changed or would soon expire. After a failure, the next call does."""
@@ -135,13 +145,33 @@ def _read_copies(world: World) -> Iterable[Entry]:
 
 def save_mask(lab_id: str, mask: LabMask, replaces: bool = True) -> None:
     """Store a lab's mask in Redis."""
-    content = msgspec.msgpack.encode((mask.entries, mask.names))
-    keys.connection().set(keys.lab_mask(lab_id), content, ex=limits.FORGET_S, nx=not replaces)
+    keys.connection().set(keys.lab_mask(lab_id), _encode(mask), ex=limits.FORGET_S, nx=not replaces)
 
 
 def load_mask(lab_id: str) -> LabMask | None:
     """Return a lab's mask from Redis, if it's there."""
-    content = keys.connection().get(keys.lab_mask(lab_id))
+    return _decode(keys.connection().get(keys.lab_mask(lab_id)))
+
+
+def store_mask(lab_id: str, epoch: int, mask: LabMask) -> None:
+    """Write a lab's mask to the database, unless the lab is gone or has another host."""
+    with transaction.atomic():
+        if LabRow.objects.select_for_update().filter(id=lab_id, epoch=epoch).exists():
+            StoredMask(lab_id=lab_id, content=_encode(mask)).save()
+
+
+def load_stored_mask(row: LabRow) -> LabMask | None:
+    """Return a lab's mask from the database. A new fork has its parent's old output, so it starts with that mask."""
+    stored = StoredMask.objects.filter(lab__in=[row.id, row.parent_id])
+    found = dict(stored.values_list("lab", "content"))
+    return _decode(found.get(row.id) or found.get(row.parent_id))
+
+
+def _encode(mask: LabMask) -> bytes:
+    return msgspec.msgpack.encode((mask.entries, mask.names))
+
+
+def _decode(content: bytes | None) -> LabMask | None:
     if content is None:
         return None
     return LabMask(*msgspec.msgpack.decode(content, type=tuple[list[Entry], set[str]]))

@@ -149,7 +149,7 @@ class Watched:
 
     async def serve(self) -> None:
         while True:
-            await sync_to_async(self.host._serve)([self.host.labs[self.lab]])
+            await sync_to_async(lambda: self.host._serve([self.host.labs[self.lab]]))()
             await asyncio.sleep(0.01)
 
     async def run(self, *argv: str, **more: str) -> None:
@@ -237,6 +237,27 @@ async def test_a_deleted_secret_stays_masked(lab: Watched) -> None:
 
     logs = await lab.viewer.send(ask="line", line="kubectl logs vault")
     assert logs["body"]["stdout"] == f"{MASK} {MASK}\n"
+
+
+async def test_a_deleted_secret_stays_masked_after_redis_has_forgotten_it(lab: Watched) -> None:
+    await lab.owner.send(do="save-file", name="app.yaml", text="")
+    await lab.run("kubectl", "delete", "secret/db", "pod/vault", "--now")
+    await lab.run("kubectl", "version")
+    view = masks_secrets(lambda *_: JsonResponse({"step": f"It printed {PASSWORD}."}))
+
+    def reopen() -> bytes:
+        lab.host._release(lab.host.labs[lab.lab])
+        keys.connection().delete(keys.lab_mask(lab.lab))
+        response = view(RequestFactory().get("/", {"k": lab.view_link.secret}), lab.lab)
+        keys.connection().delete(keys.lab_mask(lab.lab))
+        lab.host._take(lab.lab)
+        return response.content
+
+    page = await sync_to_async(reopen)()
+
+    assert reveals(await lab.owner.send(ask="session", session="print"))
+    assert not reveals(await lab.viewer.send(ask="session", session="print"))
+    assert not reveals(page.decode())
 
 
 async def test_a_past_moment_reveals_no_value(lab: Watched) -> None:
