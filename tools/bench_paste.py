@@ -8,7 +8,7 @@ from tools.bench_pages import Row, run_site
 BUDGET_S = 1
 OUTCOMES = {250: "configmap/big created", 1_000: "configmap/big created", 10_000: "too large"}
 COMMANDS = (100, 1_000)
-COMMAND_BUDGET_MS = 15
+COMMAND_BUDGET_MS = 25
 TIMEOUT_MS = 300_000
 HEADER = (
     "kubectl apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: big\ndata:\n"

@@ -10,9 +10,14 @@ field?.addEventListener("input", (event) => {
   if (!(event as InputEvent).isComposing && isWhole(field.value)) field.form!.requestSubmit();
 });
 document.getElementById("another-name")?.addEventListener("click", async () => {
-  const page = new DOMParser().parseFromString(await (await request(location.href)).text(), "text/html");
-  const name = page.querySelector<HTMLInputElement>("#name")?.value;
+  const problem = document.getElementById("no-name")!;
+  problem.hidden = true;
+  const html = await request(location.href)
+    .then((response) => response.text())
+    .catch(() => "");
+  const name = new DOMParser().parseFromString(html, "text/html").querySelector<HTMLInputElement>("#name")?.value;
   if (name) document.querySelector<HTMLInputElement>("#name")!.value = name;
+  else problem.hidden = false;
 });
 
 const POLL_MS = 2_000;
