@@ -11,7 +11,7 @@ test("a name that can't be suggested is reported, and the typed one stays", asyn
     "no-name": { hidden: true },
   };
   globalThis.location = { href: "/join/abc123" };
-  globalThis.document = { getElementById: (id) => elements[id], querySelector: (css) => (css === "#name" ? field : null) };
+  globalThis.document = { documentElement: { lang: "en" }, getElementById: (id) => elements[id], querySelector: (css) => (css === "#name" ? field : null) };
   globalThis.DOMParser = class {
     parseFromString = (value) => ({ querySelector: () => (value ? { value } : null) });
   };

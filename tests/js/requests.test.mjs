@@ -20,7 +20,11 @@ function serve({ mock }, respond) {
   mock.method(globalThis, "setTimeout", (resume, ms) => ms < NOTICE_MS && resume());
   mock.method(globalThis, "fetch", async (url, options) => {
     requests.push({ ...options, json: options.body && JSON.parse(options.body) });
-    assert.ok(requests.length <= 1_000, "the request is retried forever");
+    // The client would retry after a failed assertion too, and the test would never end.
+    if (requests.length > 1_000) {
+      console.error("A request is retried forever.");
+      process.exit(1);
+    }
     return respond(requests.at(-1), requests.length);
   });
   return requests;

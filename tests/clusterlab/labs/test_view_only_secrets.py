@@ -230,7 +230,7 @@ async def test_a_lab_that_has_had_too_many_values_still_masks_those_that_it_has(
 
 
 async def test_a_deleted_secret_stays_masked(lab: Watched) -> None:
-    await lab.owner.send(do="save-file", name="app.yaml", text="")
+    await lab.run("bash", "-c", "rm app.yaml")
     await lab.run("kubectl", "delete", "secret", "db")
 
     await sync_to_async(lab.host._replay)(lab.host.labs[lab.lab])
@@ -240,7 +240,7 @@ async def test_a_deleted_secret_stays_masked(lab: Watched) -> None:
 
 
 async def test_a_deleted_secret_stays_masked_after_redis_has_forgotten_it(lab: Watched) -> None:
-    await lab.owner.send(do="save-file", name="app.yaml", text="")
+    await lab.run("bash", "-c", "rm app.yaml")
     await lab.run("kubectl", "delete", "secret/db", "pod/vault", "--now")
     await lab.run("kubectl", "version")
     view = masks_secrets(lambda *_: JsonResponse({"step": f"It printed {PASSWORD}."}))
