@@ -31,6 +31,7 @@ class Sessions(Terminal["TerminalWorld"], Protocol):
         files: dict[str, str],
         parent: str = "",
         folder: str = "",
+        is_protected: bool = False,
     ) -> None:
         """Start a command. Raise Refused if too many are running."""
 
