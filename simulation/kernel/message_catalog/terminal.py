@@ -170,6 +170,7 @@ LINES = {
     "note-path-unsupported": "Note: ClusterLab doesn't support the regular expression in {path}, so no request will match it",
     # `request` and `curl -v`
     "trace-answered": "{code} from {pod}, {ms} ms",
+    "trace-connected": "connected to {pod}, {ms} ms",
     "trace-unanswered": "no response, {ms} ms",
     "trace-hop": "{at} ms  {place}: {event}",
 }

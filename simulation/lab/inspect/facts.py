@@ -11,6 +11,7 @@ from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.rules.resource_list import parse_amounts
 from simulation.kube.world import World
+from simulation.lab.inspect.guesses import SERVING_KINDS, describe_guesses
 from simulation.lab.inspect.permissions import permissions_of, summarize_rules
 from simulation.lab.limits import SUBJECTS_SHOWN_MAX
 
@@ -19,6 +20,11 @@ def describe_object_facts(world: World, obj: AnyObject, content: Json) -> Json:
     """Return the extra facts for an object. `content` is its JSON."""
     build = _FACTS.get(kind_of(obj))
     return build(world, obj, content) if build else {}
+
+
+def _describe_workload(world: World, obj: AnyObject, content: Json) -> Json:
+    guesses = describe_guesses(world, obj)
+    return {"guesses": guesses} if guesses else {}
 
 
 def redact(content: Json) -> Json:
@@ -111,6 +117,7 @@ def _describe_service_account(world: World, account: AnyObject, content: Json) -
 
 
 _FACTS: dict[str, Callable[[World, Any, Json], Json]] = {
+    **dict.fromkeys(SERVING_KINDS, _describe_workload),
     "ClusterRole": _describe_role,
     "ClusterRoleBinding": _describe_binding,
     "Namespace": _describe_namespace,

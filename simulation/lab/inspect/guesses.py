@@ -3,7 +3,7 @@
 from simulation.formats.quantities import format_binary_si
 from simulation.kernel.records import Json
 from simulation.kube import doubts
-from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules import app_description
 from simulation.kube.rules.app_description import NONE, PREFIX, VARIABLE
 from simulation.kube.rules.container_process import memory_budget
@@ -16,7 +16,7 @@ SERVING_KINDS = ("DaemonSet", "Deployment", "Pod", "ReplicaSet", "StatefulSet")
 
 def describe_guesses(world: World, obj: AnyObject) -> Json | None:
     """Return each guess as the annotation that would confirm it. Only a top-level workload has any."""
-    if kind_of(obj) not in SERVING_KINDS or not is_top_level(world.store, obj):
+    if not is_top_level(world.store, obj):
         return None
     workload = Workload(world.store, obj)  # type: ignore[arg-type]
     if not app_description.find_unknown_app(workload.template.spec, world.images):

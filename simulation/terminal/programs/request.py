@@ -5,6 +5,7 @@ This is a ClusterLab command, not part of kubectl. It reads the real state, so i
 
 from msgspec.structs import replace
 
+from simulation.containers.apps.protocol import TCP
 from simulation.kernel.messages import Text, message, phrase, record
 from simulation.kube.network.hops import Trace
 from simulation.kube.network.trace import trace_from_outside, trace_from_pod
@@ -95,6 +96,8 @@ def _hop_lines(trace: Trace) -> list[str]:
     for each in trace.calls:
         call, pod = each.call, trace.pod.rpartition("/")[2]
         address, result = f"{call.host}:{call.request.port}", _result(each.trace)
+        if call.request.protocol == TCP and each.trace.code and each.trace.pod:
+            result = phrase("trace-connected", pod=each.trace.pod, ms=each.trace.duration_ms)
         lines.append(message("trace-call", pod=pod, name=call.name, address=address, result=result))
         lines += _hop_lines(each.trace)
     return [f"  {line}" for line in lines]

@@ -7,7 +7,7 @@ import pytest
 
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.app_addresses import list_addresses
-from simulation.lab.inspect.guesses import describe_guesses
+from simulation.lab import queries
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.runner import Runner, Snapshot
 from tests.support.engine.terminals import lab as new_lab
@@ -57,9 +57,8 @@ class Story:
         return [each.status.container_statuses[0] for each in pods]
 
     def card(self, name="api"):
-        return describe_guesses(
-            self.lab.world, self.lab.world.store.get("Deployment", f"billing/{name}")
-        )
+        query = {"ask": "object", "kind": "Deployment", "key": f"billing/{name}"}
+        return queries.answer(self.lab, query)["facts"]["guesses"]
 
 
 def annotate(*fields, app="api"):

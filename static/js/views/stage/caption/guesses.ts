@@ -31,7 +31,11 @@ export function caveat(store: Tables, claims: Claim[]): Claim[] {
     .filter((harm) => harm.overloaded || harm.cause === "overloaded")
     .map(({ service }) => service);
   const served = rowsOf(store).filter(({ services }) => services.length);
-  const busy = served.find(({ services, guessed_rps: n }) => n && services.some((each) => overloaded.includes(each)));
+  const scaled = claims.find(({ key }) => key === "autoscaled")?.params as { name: string } | undefined;
+  const busy = served.find(
+    ({ name, services, guessed_rps: n }) =>
+      n && (name === scaled?.name || services.some((each) => overloaded.includes(each))),
+  );
   if (busy) return [claim("guessed-capacity", { name: busy.name, n: busy.guessed_rps })];
   const names = served.filter((row) => !row.is_described).map(({ name }) => name);
   return names.length && claims.some(({ key }) => SUCCESSES.includes(key)) ? [claim("guessed", { names })] : [];

@@ -25,8 +25,8 @@ const LABELS: Record<string, () => string> = {
 };
 
 export function GuessesFold({ kind, id }: Target): VNode | null {
-  const { store, explains } = useInspector();
-  const { guesses } = useDetail<{ guesses: Guesses | null }>();
+  const { store, explains, taught } = useInspector();
+  const guesses = useDetail<{ facts: { guesses?: Guesses } }>().facts?.guesses;
   if (!guesses) return null;
   const [ns, name]: string[] = splitKey(id);
   const doubts = (explains && store.table("guess")[`${ns}/${kind}/${name}`]?.doubts) || [];
@@ -36,7 +36,7 @@ export function GuessesFold({ kind, id }: Target): VNode | null {
       name="guesses"
       title={t("How this app behaves")}
       aside={isGuessing ? t("Guessed") : t("Confirmed")}
-      isUrgent={isGuessing || doubts.length > 0}
+      isUrgent={!taught && (isGuessing || doubts.length > 0)}
     >
       {doubts.map((reason) => (
         <Note level="warn">{because(reason).replaceAll("`", "")}</Note>
