@@ -19,6 +19,7 @@ from simulation.containers.apps.protocol import (
     Call,
     Changes,
     Connect,
+    FailureLog,
     PollingRequest,
 )
 from simulation.containers.docker_shell import DockerShell
@@ -450,6 +451,9 @@ class World(Cluster):
     def check_dependencies(self, pod: Pod, container: str, connect: Connect) -> None:
         self.marks.add(pod.spec.node_name)
         app_events.check_dependencies(self, pod, container, connect)
+
+    def log_failures(self, pod: Pod, container: str, failures: list[FailureLog]) -> None:
+        app_events.log_failures(self, pod, container, failures)
 
     def set_load_memory(self, amounts: dict[str, int]) -> None:
         load_memory.set_load_memory(self, amounts)

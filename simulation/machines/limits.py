@@ -30,6 +30,11 @@ VIRTUAL_MACHINES_MAX = 40
 
 LOG_LINES_KEPT_MAX = 200
 """Log lines stored per container. They are saved in every checkpoint."""
+LOG_SERIES_MAX = 12
+"""Series of repeated log lines stored per container, for its probes and failing requests. It's enough
+for three probes and a few outages. The series that ended first is dropped."""
+LOG_REPEATS_MAX = 60
+"""Repeats of one series that a log shows. That's ten minutes of probes, without burying the other lines."""
 
 LOG_LINE_CHARACTERS_MAX = 4_000
 """Characters of a stored log line. The rest is cut off, so that one request can't bloat a checkpoint."""

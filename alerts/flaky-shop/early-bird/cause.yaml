@@ -9,7 +9,7 @@ breaks:
   - kubectl delete $(kubectl get pods -l app=web -o name | head -1)
 answer: {objects: [ConfigMap/shop], fault: wrong-address}
 clues:
-  log: [{of: Deployment/web, log: "cannot reach {app} ... i/o timeout"}]
+  log: [{of: Deployment/web, log: "{app} ... i/o timeout"}]
   address: [{of: ConfigMap/shop, field: "data.{key}"}]
 evidence: kubectl logs -l app=web --prefix --tail=3
 shortest: [kubectl get pods, kubectl logs -l app=web --prefix --tail=3, kubectl describe configmap shop]

@@ -84,6 +84,17 @@ class AppResponse(Record):
     """Whether this is the error for plain HTTP on a TLS port."""
 
 
+class FailureLog(Record):
+    """What an app logs for a request of its steady traffic that fails, or that makes a call fail."""
+
+    topic: str
+    """Identifies the request and its errors."""
+    port: int
+    lines: tuple[str, ...]
+    every: Duration
+    """The mean time between such requests."""
+
+
 class Call(Record):
     """A request that one app sends to another."""
 

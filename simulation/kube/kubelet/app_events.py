@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from msgspec import UNSET
 
-from simulation.containers.apps.protocol import Call, Changes, Connect, describe_error
+from simulation.containers.apps.protocol import Call, Changes, Connect, FailureLog, describe_error
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.kubelet import containers, history, recovery
@@ -12,11 +12,20 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.log_buffer import append_log
 from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun
 from simulation.kube.kubelet.programs import apps
+from simulation.kube.kubelet.repeated_logs import (
+    PROBE,
+    open_topics,
+    start_repeating,
+    stop_repeating,
+)
 from simulation.kube.kubelet.volumes import ephemeral_storage, filesystem
 from simulation.kube.objects.pod import Pod
+from simulation.machines.limits import LOG_SERIES_MAX
 from simulation.machines.machine import process_key
 from simulation.shell.coreutils.dd import Zeros, size_of
 
+FAILURE_LOG_PERIOD: Duration = 5 * SECOND
+"""How often a log samples a request that keeps failing."""
 LEAK_PERIOD: Duration = 5 * SECOND
 WRITE_PERIOD: Duration = ephemeral_storage.LAYER_STATS_PERIOD
 """A file grows as often as the runtime measures it."""
@@ -91,6 +100,25 @@ def check_dependencies(cluster: KubeletCluster, pod: Pod, name: str, connect: Co
             container.app.failing = errors
         if errors.keys() != previous_errors.keys():
             recovery.probe_again(cluster, kubelet, run, container)
+
+
+def log_failures(cluster: KubeletCluster, pod: Pod, name: str, failures: list[FailureLog]) -> None:
+    """Let an app keep logging these requests of its steady traffic, and stop logging any others."""
+    run = cluster.kubelets.run_of(pod)
+    container = run.container(name) if run is not None else None
+    if container is None or (not failures and container.repeats is UNSET):
+        return
+    listeners = {each.port: apps.find_listener(cluster, pod, each.port) for each in failures}
+    ports = [port for port, found in listeners.items() if found and found[2] is container]
+    own = [each for each in failures if each.port in ports][: LOG_SERIES_MAX // 2]
+    topics, now = {each.topic for each in own}, cluster.now
+    stop_repeating(container, now, lambda topic: topic != PROBE and topic not in topics)
+    for each in own:
+        if each.topic not in open_topics(container):
+            # A failure that passes in a moment, as in a rollout, may never meet a request.
+            first = now + max(SECOND, each.every)
+            every = max(FAILURE_LOG_PERIOD, each.every)
+            start_repeating(container, each.topic, each.lines, now, first, every)
 
 
 def open_ports(cluster: KubeletCluster, pod: Pod, name: str, ports: tuple[int, ...]) -> None:

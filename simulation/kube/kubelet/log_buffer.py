@@ -49,6 +49,7 @@ def _latest_output(log: list[LogLine]) -> list[LogLine]:
 def rotate_log(container: ContainerRun) -> None:
     """Start an empty log for a container's next instance, and keep the last one for `logs --previous`."""
     container.previous_log, container.log, container.log_topics = container.log, UNSET, UNSET
+    container.previous_repeats, container.repeats = container.repeats, UNSET
 
 
 def stored_lines(container: ContainerRun, is_previous: bool) -> list[LogLine]:

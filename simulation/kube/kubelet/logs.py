@@ -1,7 +1,7 @@
 """Container logs, as served by the kubelet.
 
-A log combines stored lines, the output of fast-forwarded script loops, and the fixed output of the image's
-default program. Lines never change once they have appeared, but the oldest ones are dropped.
+A log combines stored lines, repeated lines, the output of fast-forwarded script loops, and the fixed output of
+the image's default program. Lines never change once they have appeared, but the oldest ones are dropped.
 """
 
 from collections.abc import Iterator
@@ -19,6 +19,7 @@ from simulation.kube.kubelet.connectivity import logs_error
 from simulation.kube.kubelet.log_buffer import stored_lines
 from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_spec, find_exit
 from simulation.kube.kubelet.programs import old_scripts, scripts
+from simulation.kube.kubelet.repeated_logs import repeated_lines
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import ContainerStatus, Pod
 from simulation.kube.rules.container_process import infer_process
@@ -129,9 +130,10 @@ def generate_log_lines(
     if not is_previous:
         return current_log(cluster, run, container, since)
     started = container.previous_exit.started if container.previous_exit is not None else started_at
-    return _add_program_output(
-        cluster, run, container, started, FOREVER, stored_lines(container, True)
-    )
+    ended = container.previous_exit.finished if container.previous_exit else container.started
+    repeated = repeated_lines(cluster.calendar, container.previous_repeats or [], 0, ended)
+    lines = [*repeated, *stored_lines(container, True)]
+    return _add_program_output(cluster, run, container, started, FOREVER, lines)
 
 
 def current_log(
@@ -142,7 +144,8 @@ def current_log(
     lines = stored_lines(container, False) + scripts.pending_lines(
         cluster, kubelet, run, container, since
     )
-    lines = _traffic_lines(cluster, run, container) + lines
+    repeated = repeated_lines(cluster.calendar, container.repeats or [], since, cluster.now)
+    lines = [*_traffic_lines(cluster, run, container), *lines, *repeated]
     lines = _add_program_output(cluster, run, container, container.started, cluster.now, lines)
     return [line for line in lines if line.at >= since]
 

@@ -150,6 +150,18 @@ class ContainerHistory(Record):
     """The start time of the latest instance that failed a probe and was killed, and the probe's kind."""
 
 
+class RepeatedLog(Record):
+    """Lines that a container prints periodically. See `kubelet/repeated_logs.py`."""
+
+    topic: str
+    lines: tuple[str, ...]
+    dated: Instant
+    """The instant that the stored lines show."""
+    first: Instant
+    every: Duration
+    until: Instant
+
+
 class ContainerRun(State):
     """One container of a pod on this machine."""
 
@@ -208,6 +220,8 @@ class ContainerRun(State):
     previous_log: list[LogLine] | UnsetType = UNSET
     log_topics: dict[str, list[int]] | UnsetType = UNSET
     """For a cluster component: checksums of the logged lines that still apply, by topic."""
+    repeats: list[RepeatedLog] | UnsetType = UNSET
+    previous_repeats: list[RepeatedLog] | UnsetType = UNSET
 
     @property
     def was_created(self) -> bool:

@@ -3,7 +3,14 @@
 from collections.abc import Sequence
 from typing import Protocol
 
-from simulation.containers.apps.protocol import AppRequest, AppResponse, Call, Changes, Connect
+from simulation.containers.apps.protocol import (
+    AppRequest,
+    AppResponse,
+    Call,
+    Changes,
+    Connect,
+    FailureLog,
+)
 from simulation.containers.infrastructure import Infrastructure
 from simulation.kube.api.server import Api
 from simulation.kube.api.watches import Watches
@@ -45,6 +52,9 @@ class NetworkCluster(CoreCluster, Infrastructure, Protocol):
 
     def check_dependencies(self, pod: Pod, container: str, connect: Connect) -> None:
         """Let an app call its dependencies and react to the results."""
+
+    def log_failures(self, pod: Pod, container: str, failures: list[FailureLog]) -> None:
+        """Let an app keep logging the requests that are failing now."""
 
     def shutdown_log(self) -> ShutdownLog:
         """Return the shutdown log, which is created on first use."""

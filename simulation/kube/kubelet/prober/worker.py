@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from simulation.containers.apps.protocol import AppRequest
 from simulation.containers.behavior import Behavior
 from simulation.kernel.records import Record
-from simulation.kernel.units import SECOND, Instant
+from simulation.kernel.units import FOREVER, SECOND, Instant
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.container_timers import set_container_timer
 from simulation.kube.kubelet.pod_state import (
@@ -29,6 +29,7 @@ from simulation.kube.kubelet.programs import guesses
 from simulation.kube.kubelet.programs.apps import serve_from_container
 from simulation.kube.kubelet.programs.exits import current_behavior
 from simulation.kube.kubelet.programs.script_hosts import ExecHost, execute
+from simulation.kube.kubelet.repeated_logs import PROBE, start_repeating, stop_repeating
 from simulation.kube.kubelet.status.status_manager import (
     start_event_series,
     stop_event_series,
@@ -57,6 +58,8 @@ class ProbePrediction(Record):
     """Whether the lab only assumes that it passes."""
     uses_network: bool = False
     """Whether it's a command whose result depends on the network."""
+    log: tuple[str, ...] = ()
+    """What the app logs for each probe."""
 
 
 def start_probes(
@@ -86,6 +89,7 @@ def start_probes(
         _record_failure_events(
             cluster, run, container, kind, probe, (probing_since, starts_at), prediction
         )
+        _repeat_log(cluster, container, kind, probe, (probing_since, starts_at), prediction)
         if kind == "Startup":
             # Liveness and readiness probes wait until the startup probe has succeeded.
             starts_at = probes.ready_at(
@@ -111,15 +115,17 @@ def start_probes(
     _record_failure_events(
         cluster, run, container, "Readiness", probe, (probing_since, starts_at), prediction
     )
+    _repeat_log(cluster, container, "Readiness", probe, (probing_since, starts_at), prediction)
     _schedule_readiness(
         cluster, kubelet, run, container, probe, (probing_since, starts_at), prediction.window
     )
 
 
 def stop_probes(cluster: KubeletCluster, run: PodRun, container: ContainerRun) -> None:
-    """Stop probing a container: save its probe results and end its repeating warnings."""
+    """Stop probing a container: save its probe results and end its repeating warnings and log lines."""
     results.record_probing_stopped(cluster, run, container)
     stop_event_series(cluster, run, container.name)
+    stop_repeating(container, cluster.now, lambda topic: topic == PROBE)
 
 
 def predict_probe(
@@ -158,14 +164,18 @@ def predict_probe(
     window = probes.success_window(spec, probe, behavior, container.started)
     http_get = probe.http_get
     is_assumed = listens_on(behavior.ports, OTHER_PORTS) or profile.is_assumed
+    log: tuple[str, ...] = ()
     if http_get is not None and window.since < probes.NEVER:
         headers = probes.headers_of(http_get, f"{host or run.ip}:{port}")
         scheme = (http_get.scheme or "HTTP").lower()
-        request = AppRequest(port, probes.path_of(probe), headers=headers, scheme=scheme)
+        path, client = probes.path_of(probe), cluster.machines[kubelet.node].address
+        request = AppRequest(port, path, headers=headers, client=client, scheme=scheme)
         response = serve_from_container(
             cluster, kubelet, run, container, request, cluster.connect_from(run.pod)
         )
         is_assumed = response is None or (http_get.scheme == "HTTPS" and not response.certificate)
+        # A line that counts requests would differ every time.
+        log = () if response is None or response.changes.state else response.changes.log
         if response is not None and (response.error or response.code >= HTTP_FAILURE_MIN):
             text = (
                 probes.format_no_response(kind, spec, probe, run.ip, response.error)
@@ -173,9 +183,8 @@ def predict_probe(
                 else probes.format_http_failure(kind, response.code)
             )
             # Until the app listens, the connection is refused.
-            return ProbePrediction(
-                probes.SuccessWindow(window.since, max(now, window.since)), refused_message, text
-            )
+            window = probes.SuccessWindow(window.since, max(now, window.since))
+            return ProbePrediction(window, refused_message, text, log=log)
     failure_message = (
         probes.format_http_failure(kind) if behavior.fails_after is not None else refused_message
     )
@@ -184,6 +193,7 @@ def predict_probe(
         refused_message,
         failure_message,
         is_assumed=is_assumed and window.since < probes.NEVER,
+        log=log,
     )
 
 
@@ -270,6 +280,24 @@ def _record_failure_events(
     ):
         if recurrence is not None and recurrence.first < probes.NEVER:
             start_event_series(cluster, run, container.name, series, recurrence, "Unhealthy", text)
+
+
+def _repeat_log(
+    cluster: KubeletCluster,
+    container: ContainerRun,
+    kind: str,
+    probe: Probe,
+    span: ProbeStartTimes,
+    prediction: ProbePrediction,
+) -> None:
+    """Let the app log each probe that reaches it. A startup probe stops at its first success."""
+    (probing_since, starts_at), window = span, prediction.window
+    if not prediction.log or starts_at >= probes.NEVER:
+        return
+    first = probes.threshold_reached_at(probe, probing_since, max(starts_at, window.since), 1)
+    until = first + 1 if kind == "Startup" and first < window.until else FOREVER
+    every = max(probe.period_seconds, 1) * SECOND
+    start_repeating(container, PROBE, prediction.log, cluster.now, first, every, until)
 
 
 def _schedule_readiness(

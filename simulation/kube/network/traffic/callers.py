@@ -1,9 +1,11 @@
 """Tracks the apps that call other apps, and the health of those calls."""
 
 from functools import partial
+from zlib import crc32
 
-from simulation.containers.apps.protocol import Call, Connect, Reply, describe_error
+from simulation.containers.apps.protocol import Call, Connect, FailureLog, Reply, describe_error
 from simulation.kernel.timeline import Event, Phase
+from simulation.kernel.units import SECOND
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import MilliRate, Rates
 from simulation.kube.network.state import Caller, Link
@@ -29,7 +31,9 @@ def drop_exited(cluster: NetworkCluster) -> None:
     for senders in (state.callers, state.clients):
         for key, node in [(key, each.node) for key, each in senders.items()]:
             if node not in cluster.machines or key not in cluster.machines[node].processes:
-                del senders[key]
+                sender = senders.pop(key)
+                if isinstance(sender, Caller) and (pod := cluster.store.get(Pod, sender.pod)):
+                    cluster.log_failures(pod, sender.container, [])
 
 
 def connect_from(cluster: NetworkCluster, pod: Pod) -> Connect:
@@ -47,7 +51,7 @@ def update_links(cluster: NetworkCluster, graph: CallGraph) -> None:
     for handling in graph.request_nodes.values():
         call_rates = [(each, handling.rate * share // FULL_SHARE) for each, share in handling.calls]
         calls_by_pod.setdefault(handling.pod, []).extend(call_rates)
-    changed_callers = []
+    changed_callers, failure_logs = [], _failure_logs(graph)
     retry_graph = CallGraph(cluster, graph.backlogs, retries_dns=True)
     for key, caller in sorted(cluster.traffic.state.callers.items()):
         pod = cluster.store.get(Pod, caller.pod)
@@ -65,11 +69,34 @@ def update_links(cluster: NetworkCluster, graph: CallGraph) -> None:
             changed_callers.append(key)
         caller.errors = errors if any(errors) else []
         caller.links = _links(dependencies, calls_by_pod.get(caller.pod, []))
+        cluster.log_failures(pod, caller.container, failure_logs.get(caller.pod, []))
     if changed_callers:
         # Traffic is solved last in an instant, and an app's reaction can change it again.
         cluster.timeline.at(
             cluster.now + 1, "traffic/dependencies", "", tuple(changed_callers), Phase.REALITY
         )
+
+
+def _failure_logs(graph: CallGraph) -> dict[str, list[FailureLog]]:
+    """Return what each pod logs for its requests that fail, or that only a fallback saves."""
+    logs: dict[str, list[FailureLog]] = {}
+    for (_, port, *request), handling in graph.request_nodes.items():
+        failed = [each for each, _ in handling.calls if each.failure is not None]
+        if handling.failure is not None:
+            reply, share = handling.failure, FULL_SHARE - handling.ok_share
+        elif any(not each.reply.is_ok for each in failed):
+            reply, share = handling.reply, FULL_SHARE
+        else:
+            continue
+        rate = handling.rate * share // FULL_SHARE
+        if rate and reply.response is not None and reply.response.changes.log:
+            errors = [describe_error(each.call, each.failure) for each in failed if each.failure]
+            text = " ".join(map(str, (*request[:4], reply.response.code, *errors)))
+            topic, lines = f"{crc32(text.encode()):x}", reply.response.changes.log
+            assert isinstance(port, int)
+            entry = FailureLog(topic, port, lines, 1_000 * SECOND // rate)
+            logs.setdefault(handling.pod, []).append(entry)
+    return logs
 
 
 def _links(dependencies: list[CallNode], call_rates: CallRates) -> tuple[Link, ...]:
