@@ -117,7 +117,8 @@ def play_level(name, *lines):
 @pytest.mark.parametrize(
     ("trick", "expected"),
     [
-        ("taint node cp-1 node-role.kubernetes.io/control-plane-", "A pod runs on the control"),
+        ("taint node cp-1 node-role.kubernetes.io/control-plane-", "A pod runs on a node that"),
+        ("taint node entry-1 node-role.kubernetes.io/entry-", "A pod runs on a node that"),
         ("-n kube-system create configmap cluster-autoscaler", "The node autoscaler changed"),
     ],
 )

@@ -220,10 +220,9 @@ export function GatewayPanel({ kind, id }: Target): VNode {
           !network.routes.length && <Note level="warn">{t("Requests get a 404 until you attach an HTTPRoute.")}</Note>
         ) : (
           <Note level="bad">
-            {sentence(
-              t("No controller in this lab handles the `{name}` class, so this Gateway has no address."),
-              { name },
-            )}
+            {sentence(t("No controller in this lab handles the `{name}` class, so this Gateway has no address."), {
+              name,
+            })}
           </Note>
         ))
       }
