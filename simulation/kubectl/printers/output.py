@@ -37,8 +37,10 @@ OUTPUT_FORMATS = (
 )
 
 
-EARLY_STDERR_PREFIXES = ("bash: printf: ", "Warning: ", "Defaulted container ", "Found ", "Flag --")
-"""Prefixes of the stderr lines that kubectl prints before its results. Errors come after them."""
+EARLY_STDERR_PREFIXES = (
+    "bash: printf: ", "Warning: ", "Defaulted container ", "Found ", "Flag --", "level=",
+)  # fmt: skip
+"""Prefixes of the stderr lines that kubectl and Helm print before their results. Errors come after them."""
 
 
 def split_stderr(output: Output) -> tuple[str, str]:

@@ -7,6 +7,7 @@ import yaml
 
 from simulation.helm.charts.bundled import repository_charts
 from simulation.helm.charts.repositories import BUNDLED_URL
+from simulation.lab.terminal_input import handle_line
 from tests.fuzz.costly import helm_template
 from tests.simulation.helm.charts.recordings import STARTER_ARGUMENTS, STARTER_OBJECTS
 from tests.support.engine.terminals import a_lab, typed
@@ -97,3 +98,9 @@ def test_the_bundled_repository_can_be_removed_and_added_under_another_name(lab)
 )  # fmt: skip
 def test_the_lab_says_what_it_does_not_have(lab, line, expected):
     assert expected in typed(lab, line).stderr
+
+
+def test_a_warning_about_the_values_comes_before_the_manifest():
+    response = handle_line(a_lab(), "helm template clusterlab/shop --set replicaCount.a=1")
+
+    assert "skipped value for shop.replicaCount" in response["before"]
