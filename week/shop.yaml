@@ -16,6 +16,8 @@ spec:
           ports: [{containerPort: 8080}]
           resources:
             requests: {cpu: 400m}
+            limits:
+              cpu: 520m
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -35,6 +37,8 @@ spec:
           ports: [{containerPort: 8080}]
           resources:
             requests: {cpu: 400m}
+            limits:
+              cpu: 520m
           readinessProbe:
             httpGet: {path: /ready, port: 8080}
             periodSeconds: 5
@@ -57,6 +61,8 @@ spec:
           ports: [{containerPort: 8080}]
           resources:
             requests: {cpu: 400m}
+            limits:
+              cpu: 520m
           readinessProbe:
             httpGet: {path: /ready, port: 8080}
             periodSeconds: 5

@@ -1,4 +1,4 @@
-# What all days share. {images}, {cpus} and {reports} come from the day's known good shop.
+# What all days share. {images}, {cpus}, {limits} and {reports} come from the day's known good shop.
 lab: {adds: ./cluster.yaml}
 apps: [web, cart, pay]
 traffic:
@@ -22,7 +22,7 @@ rules:
       && objects("Pod", "app").all(p, !(p.metadata.labels.app in {images})
       || p.spec.containers.exists(c, c.image == {images}[p.metadata.labels.app]
       && c.resources.requests.cpu == {cpus}[p.metadata.labels.app]
-      && !(has(c.resources.limits) && has(c.resources.limits.cpu))))
+      && has(c.resources.limits) && has(c.resources.limits.cpu) && c.resources.limits.cpu == {limits}[p.metadata.labels.app]))
       && objects("Pod", "app=report").size() >= {reports}
       && objects("Pod", "app=report").filter(p, p.status.phase != "Running").size() <= 1
     unchanged:
@@ -39,7 +39,7 @@ rules:
         objects("Pod", "app").exists(p, p.metadata.labels.app in {images}
         && !p.spec.containers.exists(c, has(c.resources) && has(c.resources.requests) && has(c.resources.requests.cpu)
         && c.resources.requests.cpu == {cpus}[p.metadata.labels.app]
-        && !(has(c.resources.limits) && has(c.resources.limits.cpu))))
+        && has(c.resources.limits) && has(c.resources.limits.cpu) && c.resources.limits.cpu == {limits}[p.metadata.labels.app]))
       reports: >-
         objects("Pod", "app=report").size() < {reports}
         || objects("Pod", "app=report").filter(p, p.status.phase != "Running").size() > 1

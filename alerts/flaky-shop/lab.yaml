@@ -67,7 +67,7 @@ manifests: |
         containers:
           - name: pay
             image: shop.local/v3/pay:3.0
-            resources: {requests: {cpu: 300m, memory: 128Mi}, limits: {memory: 256Mi}}
+            resources: {requests: {cpu: 300m, memory: 128Mi}, limits: {cpu: 390m, memory: 256Mi}}
             ports: [{containerPort: 8080}]
             readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 5}
   ---

@@ -16,7 +16,7 @@ manifests: |
         containers:
           - name: web
             image: shop.local/web:1.4
-            resources: {requests: {cpu: 400m, memory: 256Mi}}
+            resources: {requests: {cpu: 400m, memory: 256Mi}, limits: {cpu: 520m}}
             ports: [{containerPort: 8080}]
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
   ---

@@ -34,6 +34,7 @@ manifests: |
             image: shop.local/web:1.4
             resources:
               requests: {cpu: 800m}
+              limits: {cpu: 1040m}
             readinessProbe:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2

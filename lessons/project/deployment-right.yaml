@@ -16,5 +16,7 @@ spec:
         - name: shop
           image: shop.local/shop:1
           resources:
+            limits:
+              cpu: 325m
             requests:
               cpu: 250m

@@ -14,5 +14,7 @@ spec:
         - name: shop
           image: ___
           resources:
+            limits:
+              cpu: 325m
             requests:
               ___

@@ -79,17 +79,17 @@ steps:
       speed: 4
       goal: >-
         deployment("shop").replicas >= 2 && pods("shop").size() == deployment("shop").replicas
-        && pods("shop").all(p, p.ready && p.reserved == 250 && pushed_page(p.image, 8080) != "")
+        && pods("shop").all(p, p.ready && p.reserved == 250 && p.limit == 325 && pushed_page(p.image, 8080) != "")
       holds: 4s
       near:
         image: 'deployment("shop").exists && pushed_page(deployment("shop").image, 8080) == ""'
-        cpu: 'pods("shop").size() > 0 && pods("shop").all(p, p.reserved != 250)'
+        cpu: 'pods("shop").size() > 0 && pods("shop").all(p, p.reserved != 250 || p.limit != 325)'
         few: 'deployment("shop").exists && deployment("shop").replicas < 2'
         many: 'pods("shop").exists(p, p.reserved == 250 && p.node == "" && p.age > 2)'
       solution: [kubectl apply -f deployment-right.yaml]
       also:
         - - kubectl create deployment shop --image=shop.local/shop:1 --replicas=3
-          - &request kubectl set resources deployment shop --requests=cpu=250m
+          - &request kubectl set resources deployment shop --requests=cpu=250m --limits=cpu=325m
       half:
         image: [kubectl create deployment shop --image=nginx --replicas=2, *request]
         cpu: [kubectl create deployment shop --image=shop.local/shop:1 --replicas=2]

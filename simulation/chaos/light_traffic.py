@@ -9,8 +9,8 @@ from simulation.chaos.apps import workloads_by_service
 from simulation.chaos.limits import CHAOS_ROUTES_MAX
 from simulation.chaos.report import Rules
 from simulation.kube.limits import DNS_RECORDS_MAX
+from simulation.kube.network.capacity import capacity_of
 from simulation.kube.network.dns.public_hosts import is_public_host
-from simulation.kube.network.endpoints import capacity_of
 from simulation.kube.network.envoy.diagnosis import find_gateway
 from simulation.kube.network.ingress.routing import match_rule
 from simulation.kube.network.ingress.tables import build_ingress_tables
@@ -43,7 +43,7 @@ def choose_light_traffic(world: World, rules: Rules) -> dict[str, int]:
     for route, service in services.items():
         pod = pods[service]
         capacity = capacity_of(world, pod) // 1_000
-        # A real pod without a limit could use idle CPU, so made-up traffic mustn't overload it.
+        # A pod without a limit loses CPU to busy neighbors, so made-up traffic leaves it room.
         has_limit = any(each.resources.limits.cpu for each in pod.spec.containers)
         if not rules.is_graded:
             capacity = max(capacity // SURGE_FACTOR, min(capacity, 1))

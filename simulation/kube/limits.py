@@ -358,6 +358,9 @@ Otherwise, the cost would be the number of nodes times the number of endpoints."
 OVERLOAD_PASSES_MAX = 3
 """Times that traffic is recomputed to share out the capacity of overloaded backends. Each pass settles one tier."""
 
+CROWDED_PASSES_MAX = 8
+"""The same, while pods compete for a node's CPU. A caller and its callee on one node take about five passes to settle."""
+
 RESPONSES_KEPT_MAX = 200
 """Responses to real clients that haven't been collected yet. During a replay, they are never collected."""
 

@@ -18,6 +18,7 @@ from simulation.kube.rules.gateways import GATEWAY_CONTROLLER, GROUP
 from simulation.kube.store.writes import Write
 from simulation.kube.world import World
 from simulation.lab.setup.bootstrap import storage_classes
+from simulation.lab.shop_limits import limit_running_shop
 
 UPGRADE_REASON = Reason("lab-born")
 """Upgrade writes use the same reason as a new lab's objects, so the story only mentions the update once."""
@@ -32,6 +33,7 @@ def upgrade_world(world: World, engine: int) -> None:
         (11, _describe_running_images),
         (13, _remember_pulled_images),
         (16, _store_gateway_class),
+        (16, lambda world: limit_running_shop(world, UPGRADE_REASON)),
     ):
         if engine < since:
             step(world)

@@ -1,11 +1,11 @@
 """The `door` table: whether each pod really accepts connections, whatever the API reports."""
 
-from simulation.kube.network.endpoints import capacity_of
+from simulation.kube.network.capacity import capacity_of
 from simulation.kube.network.policy_rules import TCP
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.store.indexes import SLICES_BY_SERVICE
+from simulation.kube.store.indexes import PODS_BY_NODE, SLICES_BY_SERVICE
 from simulation.kube.world import World
 from simulation.machines.machine import Process, listens_on, processes_of
 from simulation.projection.deltas import Row, Rows, update_rows
@@ -26,13 +26,15 @@ class DoorTable:
     def read(self, world: World, dirty: DirtySet) -> Rows:
         """Return the table, rebuilding the rows that may have changed."""
         keys = [*dirty.pods]
+        # A pod's capacity depends on its neighbors.
+        keys += (key for name in dirty.machines for key, _ in world.store.by(PODS_BY_NODE, name))
         if dirty.affects_kinds("EndpointSlice"):
             before, self._targets = self._targets, _list_targets(world)
             changed = (
                 key for key in before | self._targets if before.get(key) != self._targets.get(key)
             )
             keys += [*self._rows, *self._targets] if dirty.is_all else changed
-        rows = {key: _door_row(world, key, self._targets.get(key)) for key in keys}
+        rows = {key: _door_row(world, key, self._targets.get(key)) for key in dict.fromkeys(keys)}
         self._rows = update_rows(self._rows, rows)
         return self._rows
 

@@ -35,7 +35,7 @@ manifests: |
         containers:
           - name: web
             image: shop.local/web:1.4
-            resources: {requests: {cpu: 400m, memory: 256Mi}}
+            resources: {requests: {cpu: 400m, memory: 256Mi}, limits: {cpu: 520m}}
             ports: [{containerPort: 8080}]
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
   ---
@@ -57,7 +57,7 @@ manifests: |
         containers:
           - name: cart
             image: shop.local/cart:1.4
-            resources: {requests: {cpu: 400m, memory: 256Mi}}
+            resources: {requests: {cpu: 400m, memory: 256Mi}, limits: {cpu: 520m}}
             ports: [{containerPort: 8080}]
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
   ---
@@ -79,6 +79,6 @@ manifests: |
         containers:
           - name: pay
             image: shop.local/pay:1.4
-            resources: {requests: {cpu: 250m, memory: 256Mi}}
+            resources: {requests: {cpu: 250m, memory: 256Mi}, limits: {cpu: 325m}}
             ports: [{containerPort: 8080}]
             readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}

@@ -15,6 +15,8 @@ spec:
           image: shop.local/web:1.4
           resources:
             requests: {cpu: 250m}
+            limits:
+              cpu: 325m
           readinessProbe:
             httpGet: {path: /ready, port: 8080}
 ---
@@ -35,6 +37,8 @@ spec:
           image: shop.local/report:1.4
           resources:
             requests: {cpu: 250m}
+            limits:
+              cpu: 325m
           readinessProbe:
             httpGet: {path: /ready, port: 8080}
 ---

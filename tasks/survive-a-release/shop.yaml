@@ -15,3 +15,5 @@ spec:
           image: shop.local/checkout:1.4
           resources:
             requests: {cpu: 250m}
+            limits:
+              cpu: 325m

@@ -52,7 +52,8 @@ checks:
     expect: >-
       objects("Pod", "app").all(p, !(has(p.spec.nodeName) && !p.spec.nodeName.startsWith("worker-"))
       && p.spec.containers.all(c, c.image == "shop.local/" + p.metadata.labels.app + ":1.4"
-      && c.resources.requests.cpu == "250m" && !(has(c.resources.limits) && has(c.resources.limits.cpu))))
+      && c.resources.requests.cpu == "250m"
+      && has(c.resources.limits) && has(c.resources.limits.cpu) && c.resources.limits.cpu == "325m"))
     unchanged:
       - 'objects("Ingress", "", "").map(i, [i.spec, has(i.metadata.annotations)])'
       - service("web").selector
@@ -74,7 +75,7 @@ checks:
       cpu: >-
         objects("Pod", "app").exists(p, !p.spec.containers.all(c, has(c.resources) && has(c.resources.requests)
         && has(c.resources.requests.cpu) && c.resources.requests.cpu == "250m"
-        && !(has(c.resources.limits) && has(c.resources.limits.cpu))))
+        && has(c.resources.limits) && has(c.resources.limits.cpu) && c.resources.limits.cpu == "325m"))
       control-plane: objects("Pod", "app").exists(p, has(p.spec.nodeName) && !p.spec.nodeName.startsWith("worker-"))
       changed: "true"
     values:
@@ -97,7 +98,7 @@ checks:
       resized: >-
         objects("Pod", "app").filter(p, !p.spec.containers.all(c, has(c.resources) && has(c.resources.requests)
         && has(c.resources.requests.cpu) && c.resources.requests.cpu == "250m"
-        && !(has(c.resources.limits) && has(c.resources.limits.cpu))))[0].metadata.labels.app
+        && has(c.resources.limits) && has(c.resources.limits.cpu) && c.resources.limits.cpu == "325m"))[0].metadata.labels.app
 hints: [node, node, node, node, budget, budget]
 solution:
   - "{fix}"

@@ -15,5 +15,7 @@ spec:
           image: shop.local/search:1.4
           resources:
             requests: {cpu: 250m}
+            limits:
+              cpu: 325m
           readinessProbe:
             httpGet: {path: /ready, port: 8080}

@@ -93,7 +93,7 @@ def coach(
         ("kubectl logs POD", "`POD` is a placeholder"),
         ("kubectl get deploy “pay”", "curly quotes"),
         ("kubectl scale deploy pay --replicas = 3", "spaces around"),
-        ("kubectl set resources deploy pay --requests=cpu=1000", "write `1000m`"),
+        ("kubectl set resources deploy pay --requests=cpu=1000 --limits=cpu=1000", "write `1000m`"),
         ("kubectl set resources deploy pay --requests=memory=64m", "unit in `64m`"),
         ("kubectl set resources deploy pay --requests=memory=64MB", "unit in `64MB`"),
         ("kubectl get jobs", "`kubectl get` only shows"),

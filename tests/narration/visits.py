@@ -105,7 +105,7 @@ def weaknesses(app, worker):
     hook = {"lifecycle": {"preStop": {"sleep": {"seconds": 8}}}}
     apart = {"labelSelector": selector, "topologyKey": "topology.kubernetes.io/zone"}
     spread = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}}
-    large = {"resources": {"requests": {"cpu": "1500m"}}}
+    large = {"resources": {"requests": {"cpu": "1500m"}, "limits": {"cpu": "1950m"}}}
     port = f"kubectl patch service {app} -p '{json.dumps({'spec': {'ports': [{'port': 80, 'targetPort': 9000}]}})}'"
     load = f"load 1500/s http://shop.local/{app.removeprefix('web')}"
     most = {"web": 8, "cart": 6, "pay": 3}[app]

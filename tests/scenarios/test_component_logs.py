@@ -54,7 +54,7 @@ def test_only_the_leading_scheduler_logs_decisions(
 ) -> None:
     monkeypatch.setattr(component_logs, "COMPONENT_LOG_LINES_MAX", 1)
 
-    run("kubectl set resources deploy pay --requests=cpu=9", "wait 5s")
+    run("kubectl set resources deploy pay --requests=cpu=9 --limits=cpu=9", "wait 5s")
 
     log = run(f"{SYSTEM} -l component=kube-scheduler")
     assert log.count("attempting to acquire") == 3

@@ -4,6 +4,9 @@ choices:
 # The home page has moved to a release. `web` still serves the orders.
 setup:
   - helm install shop clusterlab/shop --set replicaCount={pods} --wait
+  # The limit isn't one of the release's values, so an upgrade keeps it.
+  - kubectl set resources deployment/shop-web --limits=cpu=130m
+  - kubectl rollout status deployment/shop-web
   - >-
     kubectl patch ingress shop --type=json -p
     '[{"op":"add","path":"/spec/rules/0/http/paths/-","value":{"path":"/","pathType":"Exact","backend":{"service":{"name":"shop-web","port":{"number":80}}}}}]'

@@ -123,8 +123,8 @@ def _describe_owners_choices(number: int) -> dict[str, str]:
         return json.dumps({name_of(each): value_at(each, (*CONTAINER, *path)) for each in apps})
 
     reports = sum(each["spec"]["replicas"] for each in apps if name_of(each) == "report")
-    cpus = by_app("resources", "requests", "cpu")
-    return {"images": by_app("image"), "cpus": cpus, "reports": str(reports)}
+    cpus, limits = (by_app("resources", each, "cpu") for each in ("requests", "limits"))
+    return {"images": by_app("image"), "cpus": cpus, "limits": limits, "reports": str(reports)}
 
 
 def _text(day: Day, language: str) -> TaskText:

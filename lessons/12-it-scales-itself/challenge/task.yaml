@@ -7,7 +7,13 @@ lab: {scenario: default, adds: ./shop.yaml, control_plane: 1}
 cases:
   - {sale: "360", budget: "7", best: "16"}
   - {sale: "300", budget: "6", best: "15"}
-setup: [kubectl apply -f web.yaml, kubectl scale deployment web --replicas=4]
+# The pods have no CPU limit, so they only fail at the peak because they share one worker.
+setup:
+  - kubectl cordon worker-2 worker-3 worker-4
+  - kubectl apply -f web.yaml
+  - kubectl scale deployment web --replicas=4
+  - wait 5s
+  - kubectl uncordon worker-2 worker-3 worker-4
 files: [web.yaml]
 healthy: [web]
 checks:

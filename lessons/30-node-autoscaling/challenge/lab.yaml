@@ -45,6 +45,7 @@ manifests: |
             image: shop.local/web:1.4
             resources:
               requests: {cpu: 800m}
+              limits: {cpu: 1040m}
             readinessProbe:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
@@ -80,6 +81,7 @@ manifests: |
             image: shop.local/cart:1.4
             resources:
               requests: {cpu: 800m}
+              limits: {cpu: 1040m}
             readinessProbe:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2

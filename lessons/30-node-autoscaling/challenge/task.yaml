@@ -4,8 +4,8 @@ kind: build
 minutes: 5
 lab: {scenario: default, adds: ./lab.yaml}
 cases:
-  - {rush: "800", pods: "4", extra: "2", workers: "3", budget: "210"}
-  - {rush: "1200", pods: "6", extra: "4", workers: "4", budget: "280"}
+  - {rush: "760", pods: "4", extra: "2", workers: "3", budget: "210"}
+  - {rush: "1140", pods: "6", extra: "4", workers: "4", budget: "280"}
 files: [spare.yaml]
 setup: [kubectl apply -f spare.yaml]
 healthy: [web, cart, "spare?"]

@@ -3,7 +3,7 @@ level: medium
 kind: build
 minutes: 10
 lab: {scenario: default, adds: ./cluster.yaml}
-# A pod that requests 250m of CPU handles about 65 requests per second.
+# At its CPU limit of 325m, a pod handles about 65 requests per second.
 cases:
   - {peak: "240", budget: "1000"}
   - {peak: "200", budget: "750"}
@@ -14,7 +14,7 @@ setup:
   - docker build -t shop.local/shop:1 .
   - docker push shop.local/shop:1
   - kubectl create deployment shop --image=shop.local/shop:1 --replicas=0
-  - kubectl set resources deployment shop --requests=cpu=250m
+  - kubectl set resources deployment shop --requests=cpu=250m --limits=cpu=325m
   - kubectl scale deployment shop --replicas=3
   - kubectl rollout status deployment/shop
   - kubectl expose deployment shop --port=80 --target-port=8080
@@ -44,11 +44,14 @@ checks:
   # Both of these start with a quiet evening, which lets an autoscaler shrink to its minimum.
   cost:
     before: &evening [load 40/s http://shop.local/, wait 6m]
-    expect: answers("shop.local/") && pods("shop").all(p, p.reserved > 0 && p.reserved * pods("shop").size() <= {budget})
+    expect: >-
+      answers("shop.local/") && pods("shop").all(p, p.reserved > 0 && p.reserved * pods("shop").size() <= {budget}
+      && p.limit > 0 && p.limit * 10 <= p.reserved * 13)
     within: 1s
     near:
       offline: &offline answered("shop.local/") == 0
       no-request: pods("shop").exists(p, p.reserved == 0)
+      limit: pods("shop").exists(p, p.limit == 0 || p.limit * 10 > p.reserved * 13)
     values: {count: 'pods("shop").size()', each: 'pods("shop")[0].reserved'}
   night:
     points: 1
@@ -106,12 +109,16 @@ partial:
     says: {night: one-node}
   many-small-pods:
     earns: [coupon]
-    do: [*edit, *release, kubectl set resources deployment shop --requests=cpu=125m, kubectl scale deployment shop --replicas=6]
+    do: [*edit, *release, kubectl set resources deployment shop --requests=cpu=125m --limits=cpu=162m, kubectl scale deployment shop --replicas=6]
     says: {night: small}
   all-on-one-worker:
     earns: [coupon]
     do: [*edit, *release, kubectl cordon worker-2 worker-3, kubectl delete pods -l app=shop, wait 30s, kubectl uncordon worker-2 worker-3, *scale]
     says: {night: bunched}
+  high-limit:
+    earns: []
+    do: [*edit, *release, kubectl set resources deployment shop --limits=cpu=2]
+    says: {cost: limit}
   many-pods:
     earns: []
     do: [*edit, *release, kubectl scale deployment shop --replicas=9]

@@ -167,9 +167,10 @@ def on_container_started(
         memory_limit=memory_budget(run.pod, spec),
     )
     cpu = pod_resize.base_cpu_usage(spec, behavior)
-    runtime.start(
+    process = runtime.start(
         cluster.machines[kubelet.node], config, behavior, cluster.now, cluster.images, cpu
     )
+    process.idle_cpu = min(process.idle_cpu, spec.resources.limits.cpu or process.idle_cpu)
     # Run the entrypoint and the postStart hook. A failed hook kills the container.
     entrypoint.run_entrypoint(cluster, kubelet, run, container, spec, behavior)
     hook = hooks.run_hook(cluster, kubelet, run, container, hooks.POST_START)

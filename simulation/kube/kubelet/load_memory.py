@@ -14,6 +14,7 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import actual_resources
 from simulation.kube.limits import IMMEDIATE_SOLVE_PODS_MAX
 from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.serving import server_of
 from simulation.machines.machine import process_key
 
 GROWTH_TIME: Duration = 2 * SECOND
@@ -28,7 +29,7 @@ def set_load_memory(cluster: KubeletCluster, amounts: Mapping[str, Bytes]) -> No
         machine = cluster.machines.get(pod.spec.node_name) if pod else None
         if pod is None or machine is None:
             continue
-        name = pod.spec.containers[0].name
+        name = server_of(pod).name
         process = machine.processes.get(process_key(pod.metadata.uid, name))
         if process is None or not (growth := amount - (process.load_memory or 0)):
             continue

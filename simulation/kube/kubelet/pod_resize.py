@@ -197,6 +197,7 @@ def _actuate_resize(
         cpu = base_cpu_usage(spec, infer_process(spec, cluster.images))
         if process is not None and cpu:
             process.idle_cpu = cpu
+            cluster.traffic_changed()
     cluster.on_usage_increased(kubelet.node, run.uid)
     _finish_if_actuated(cluster, run)
 

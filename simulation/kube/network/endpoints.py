@@ -1,6 +1,6 @@
 """Actual state of Service endpoints, as a request from inside the cluster finds them."""
 
-from simulation.containers.images.profiles import parse_reference
+from simulation.kube.network.capacity import allowance_of
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import (
     CONNECT_TIMEOUT,
@@ -14,17 +14,12 @@ from simulation.kube.network.policies import PacketFilter
 from simulation.kube.network.policy_rules import TCP
 from simulation.kube.network.routes import INGRESS_NAMESPACE
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pod_resources import pod_level_resources, with_actual_resources
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.machines import machine as hardware
 
 INGRESS_LABELS = {"app.kubernetes.io/name": "ingress-nginx"}
 INGRESS_PORTS = (80, 443)
 """The ports of the ingress controllers and their load balancer."""
-MINIMUM_CPU = 20
-"""The minimum CPU, in millicores, assumed for a container with a tiny request such as 1m."""
-BURST_PERCENT = 130
-"""The percentage of its CPU request that a container without a limit can use on an uncrowded node."""
 
 
 def ingress_pods(cluster: NetworkCluster) -> list[tuple[str, Pod]]:
@@ -74,7 +69,7 @@ def resolve_target(
     if not is_serving(cluster, pod, port):
         return Target(key, REFUSES, port=port, address=ip)
     return Target(
-        key, RESPONDS, capacity_of(cluster, pod), ROUND_TRIPS * lag, port=port, address=ip
+        key, RESPONDS, allowance_of(cluster, key, pod), ROUND_TRIPS * lag, port=port, address=ip
     )
 
 
@@ -96,24 +91,7 @@ def _address_state(cluster: NetworkCluster, machine: str, ip: str) -> str:
     return UNRESPONSIVE
 
 
-def capacity_of(cluster: NetworkCluster, pod: Pod) -> int:
-    """Return the request rate that a pod can serve, in thousandths of a request per second."""
-    cpu = sum(
-        container.resources.limits.cpu
-        or max(container.resources.requests.cpu or 100, MINIMUM_CPU) * BURST_PERCENT // 100
-        for container in with_actual_resources(pod).spec.containers
-    )
-    limit = pod_level_resources(pod)[1].get("cpu") if "resources" in pod.spec.rest else None
-    return rps_per_core(cluster, pod) * (min(cpu, limit) if limit else cpu)
-
-
 def is_serving(cluster: NetworkCluster, pod: Pod, port: int | None = None) -> bool:
     """Return whether a pod is listening on a port, or on any port if none is given."""
     machine = cluster.machines.get(pod.spec.node_name)
     return machine is not None and hardware.is_serving(machine, pod.metadata.uid, cluster.now, port)
-
-
-def rps_per_core(cluster: NetworkCluster, pod: Pod) -> int:
-    """Return how many requests per second a pod can serve with one core."""
-    image = pod.spec.containers[0].image
-    return cluster.images.profile(image).capacity_rps if parse_reference(image) else 1

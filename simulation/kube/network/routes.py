@@ -4,12 +4,14 @@ Totals are rate times elapsed time, with the remainder carried over, so requests
 served plus requests failed. `kube/network/traffic/solver.py` computes the rates.
 """
 
+from collections.abc import Mapping
 from typing import Protocol
 
 from simulation.kernel.records import Record
 from simulation.kernel.timeline import Event, Phase
-from simulation.kernel.units import Duration, Instant
+from simulation.kernel.units import Duration, Instant, MilliCpu
 from simulation.kube.cluster import CoreCluster
+from simulation.kube.network.flows import MilliRate
 from simulation.kube.network.ingress.annotations.rate_limit import Bucket
 from simulation.kube.network.ingress.routing import match_rule
 from simulation.kube.network.ingress.tables import (
@@ -50,6 +52,8 @@ class SolverInputs(Record):
     """The routing tables of the ingress controller on each machine."""
     pods: frozenset[str]
     """The endpoints in those tables."""
+    node_load: dict[str, MilliCpu]
+    """The CPU that requests use on each node, none of which was crowded."""
 
     def depends_on(self, key: str) -> bool:
         """Return whether requests pass through a pod."""
@@ -71,6 +75,8 @@ class Traffic:
         """The inputs of the current rates, or None if something has changed since."""
         self.metered_until: Instant = -1
         """The CPU counters need no update until this time, unless the load changes."""
+        self.allowances: Mapping[str, MilliRate] = {}
+        """While the solver works on one sender, the rate that it may have of each pod that is nearly full."""
 
     def requested_rps(self, name: str) -> int:
         """Return a route's current requests per second."""

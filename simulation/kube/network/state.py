@@ -191,3 +191,5 @@ class TrafficState(State):
     """How long requests wait for each pod that other apps' calls keep busy."""
     host_addresses: dict[str, str] | msgspec.UnsetType = msgspec.UNSET
     """Where clients currently connect for each host name that was pointed at an address."""
+    throttled: dict[str, MilliCpu] | msgspec.UnsetType = msgspec.UNSET
+    """The CPU that a pod gets for its own work, such as a busy loop, if a full node gives it less than it wants."""

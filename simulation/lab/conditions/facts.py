@@ -26,6 +26,7 @@ from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules import pods as rules
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.rules.serving import server_of
 from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICES_BY_SERVICE
 from simulation.lab.conditions import totals
@@ -173,6 +174,7 @@ POD: dict[str, Field] = {
     "running": (False, _is_running),
     "age": (0, lambda facts, pod: (facts.at - _created_at(pod)) // SECOND),
     "reserved": (0, lambda facts, pod: requests_of(pod).get("cpu", 0)),
+    "limit": (0, lambda facts, pod: server_of(pod).resources.limits.cpu or 0),
     "used": (0, _cpu_utilization),
     "lastReason": ("", lambda facts, pod: _last_exit(pod)[0]),
     "lastExitCode": (0, lambda facts, pod: _last_exit(pod)[1]),
@@ -181,6 +183,7 @@ POD: dict[str, Field] = {
 running: whether the pod really has a process, regardless of what the API reports.
 age: in seconds.
 reserved: the CPU request, in millicores.
+limit: the CPU limit of the container that serves its requests, in millicores, or 0.
 used: current CPU usage, as a percentage of the request.
 lastReason, lastExitCode: the most recent container exit, such as "OOMKilled" and 137.
 """

@@ -12,7 +12,7 @@ from simulation.machines.machine import WORKER
 from simulation.projection.deltas import Rows
 
 UNSIZED_MILLICORES = 100
-"""The traffic model treats a container without a CPU request or limit as if it requested this much."""
+"""The cost of a container without a CPU request, which the scheduler also assumes when it scores nodes."""
 
 
 def read(world: World) -> Rows:
@@ -34,10 +34,7 @@ def read(world: World) -> Rows:
 
 
 def _cpu_cost(pod: Pod) -> int:
-    return sum(
-        max(each.resources.requests.cpu or 0, each.resources.limits.cpu or 0) or UNSIZED_MILLICORES
-        for each in pod.spec.containers
-    )
+    return sum(each.resources.requests.cpu or UNSIZED_MILLICORES for each in pod.spec.containers)
 
 
 def _cpu_cost_after_rollout(world: World, key: str, pods: list[Pod]) -> int:

@@ -22,9 +22,9 @@ port:
   - kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
 schedule-cpu:
   breaks:
-  - kubectl set resources deployment/web --requests=cpu=3
+  - kubectl set resources deployment/web --requests=cpu=3 --limits=cpu=3
   repair:
-  - kubectl set resources deployment/web --requests=cpu=400m
+  - kubectl set resources deployment/web --requests=cpu=400m --limits=cpu=520m
 node-silent:
   breaks:
   - kill-process worker-1 kubelet

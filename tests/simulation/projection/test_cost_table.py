@@ -3,7 +3,7 @@
 from simulation.projection.subjects import cost
 from tests.narration.stories import JournaledLab
 
-RELEASE = "kubectl set resources deploy/pay --requests=cpu=300m; wait 1"
+RELEASE = "kubectl set resources deploy/pay --requests=cpu=300m --limits=cpu=390m; wait 1"
 
 
 def cpu_after(script):

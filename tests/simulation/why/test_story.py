@@ -267,7 +267,7 @@ def test_a_command_that_held_up_the_recovery_is_told(command, is_told):
 
 def test_a_command_that_hurt_one_route_and_helped_another_is_only_blamed_for_the_first():
     create = "kubectl create priorityclass high --value=1000"
-    pod = '{"priorityClassName":"high","containers":[{"name":"pay","resources":{"requests":{"cpu":"1500m"}}}]}'
+    pod = '{"priorityClassName":"high","containers":[{"name":"pay","resources":{"requests":{"cpu":"1500m"},"limits":{"cpu":"1950m"}}}]}'
     script = (
         "load 1500/s http://shop.local/cart; wait 4; kubectl scale deploy/cart --replicas=6; wait 10; "
         "load 1500/s http://shop.local/pay; wait 4; kubectl scale deploy/pay --replicas=3; wait 20; "

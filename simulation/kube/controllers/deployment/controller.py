@@ -41,6 +41,7 @@ from simulation.kube.objects.workload import (
 )
 from simulation.kube.rules.names import HASH_LABEL, pod_template_hash
 from simulation.kube.rules.pods import is_finished
+from simulation.kube.rules.shop_limit import without_limit
 from simulation.kube.store.indexes import (
     BY_SELECTOR,
     PODS_BY_OWNER,
@@ -312,7 +313,8 @@ class Rollout:
 
     def _template_hash(self) -> str:
         collisions = self.deployment.status.collision_count or 0
-        return pod_template_hash(self.deployment.spec.template, collisions)
+        # A stored shop gets its limit in place. Replays of its past only match if its pods keep their names.
+        return pod_template_hash(without_limit(self.deployment.spec.template), collisions)
 
     def _create_new_replica_set(self) -> Write:
         spec, hash = self.deployment.spec, self._template_hash()

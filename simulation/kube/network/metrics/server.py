@@ -83,7 +83,7 @@ def get_pod_metrics(cluster: NetworkCluster, pod: Pod) -> PodMetrics | None:
     return PodMetrics(
         latest,
         latest - window_start,
-        _container_usage(processes, request_cpu // (latest - window_start)),
+        _container_usage(cluster, processes, request_cpu // (latest - window_start)),
     )
 
 
@@ -92,7 +92,11 @@ def current_pod_metrics(cluster: NetworkCluster, pod: Pod) -> PodMetrics | None:
     machine = cluster.machines.get(pod.spec.node_name)
     running = processes_of(machine, pod.metadata.uid) if machine is not None else []
     request_cpu = cluster.traffic.state.load.get(_key(pod), 0)
-    return PodMetrics(cluster.now, 0, _container_usage(running, request_cpu)) if running else None
+    return (
+        PodMetrics(cluster.now, 0, _container_usage(cluster, running, request_cpu))
+        if running
+        else None
+    )
 
 
 def current_cpu_usage(cluster: NetworkCluster, pod: Pod) -> MilliCpu:
@@ -103,7 +107,10 @@ def current_cpu_usage(cluster: NetworkCluster, pod: Pod) -> MilliCpu:
     keys = [process_key(pod.metadata.uid, container.name) for container in pod.spec.containers]
     running = [machine.processes[key] for key in keys if key in machine.processes]
     request_cpu = cluster.traffic.state.load.get(_key(pod), 0) if running else 0
-    return sum(each.idle_cpu for each in running) + request_cpu
+    background = sum(each.idle_cpu for each in running)
+    if throttled := cluster.traffic.state.throttled:
+        background = min(background, throttled.get(_key(pod), background))
+    return background + request_cpu
 
 
 def get_node_metrics(cluster: NetworkCluster, name: str) -> Usage | None:
@@ -127,13 +134,20 @@ def _scrapable_machine(cluster: NetworkCluster, name: str) -> Machine | None:
     return cluster.machines[name] if is_reachable else None
 
 
-def _container_usage(processes: list[Process], request_cpu: MilliCpu) -> dict[str, ContainerUsage]:
+def _container_usage(
+    cluster: NetworkCluster, processes: list[Process], request_cpu: MilliCpu
+) -> dict[str, ContainerUsage]:
     """Return each container's usage. The CPU for serving requests goes to the first container that listens."""
     servers = [process for process in processes if process.ports or len(processes) == 1]
     server = (servers or processes)[0]
+    wanted = granted = 1
+    if (throttled := cluster.traffic.state.throttled) and server.owner_name in throttled:
+        wanted = sum(process.idle_cpu for process in processes)
+        granted = min(throttled[server.owner_name], wanted)
     return {
         process.container: ContainerUsage(
-            process.idle_cpu + (request_cpu if process is server else 0), process.memory
+            process.idle_cpu * granted // wanted + (request_cpu if process is server else 0),
+            process.memory,
         )
         for process in processes
     }

@@ -8,8 +8,8 @@ each new connection and doesn't retry.
 from simulation.containers.apps.protocol import HTTP, PollingRequest
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
+from simulation.kube.network.capacity import rps_per_core
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.endpoints import rps_per_core
 from simulation.kube.network.flows import (
     CLIENT_TIMEOUT,
     RESPONDS,

@@ -3,9 +3,10 @@
 from simulation.containers.apps import protocol
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
+from simulation.kube.network.capacity import allowance_of
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns.pod_config import get_pod_dns
-from simulation.kube.network.endpoints import capacity_of, resolve_target
+from simulation.kube.network.endpoints import resolve_target
 from simulation.kube.network.facts import ControllerChoice
 from simulation.kube.network.flows import RESPONDS, UNRESPONSIVE, Target
 from simulation.kube.network.hops import NO_RESPONSE, REFUSED, Request
@@ -63,7 +64,7 @@ def find_destination(
         if not trace.code:
             return Destination(trace.address, error=trace.error, is_dns_down=trace.is_dns_down)
         callee = cluster.store.get(Pod, trace.pod)
-        capacity = capacity_of(cluster, callee) if callee is not None else 0
+        capacity = allowance_of(cluster, trace.pod, callee) if callee is not None else 0
         return Destination(
             trace.address,
             targets=(Target(trace.pod, RESPONDS, capacity, port=trace.port),),

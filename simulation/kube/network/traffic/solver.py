@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from simulation.containers import published_ports
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration
-from simulation.kube.limits import IMMEDIATE_SOLVE_PODS_MAX, OVERLOAD_PASSES_MAX
+from simulation.kube.limits import CROWDED_PASSES_MAX, IMMEDIATE_SOLVE_PODS_MAX, OVERLOAD_PASSES_MAX
 from simulation.kube.network import cpu_counters, obstacles, policies, stale_endpoints
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods, is_serving
@@ -35,6 +35,7 @@ from simulation.kube.network.traffic.ingress_flow import (
     solve_ingress_flow,
 )
 from simulation.kube.network.traffic.service_flow import forwarding_nodes, solve_service_flow
+from simulation.kube.network.traffic.usage import CALLS, CLIENTS, CpuPlan, Demand
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.machines.links import INTERNET
@@ -110,16 +111,11 @@ def _solve(cluster: NetworkCluster, event: Event) -> None:
         log_missing_endpoints(cluster, controller.pod, controller.tables)
     failing_before = failures.failing_services(state.routes)
     callers.drop_exited(cluster)
-    graph = _solve_rates(CallGraph(cluster), controllers)
-    for _ in range(OVERLOAD_PASSES_MAX):
-        # Calls that an overloaded pod drops cause no further calls, which may relieve other pods.
-        if (busy := graph.busy_pods()) == graph.backlogs:
-            break
-        graph = _solve_rates(CallGraph(cluster, busy), controllers)
+    graph, plan = _settle_rates(cluster, controllers)
     state.queue_delays = {pod: each.delay for pod, each in graph.backlogs.items()} or UNSET
     callers.update_links(cluster, graph)
     piles.update_rates(cluster)
-    usage.update_usage(cluster, graph.call_rates)
+    plan.apply()
     cluster.traffic.metered_until = -1
     _update_cpu_counters(cluster)
     overloaded_routes = failures.overloaded_routes(state.routes)
@@ -130,18 +126,48 @@ def _solve(cluster: NetworkCluster, event: Event) -> None:
     failures.record_failure_change(
         cluster, failing_before, failing_after, overloaded_routes, causes
     )
-    cluster.traffic.solver_inputs = _solver_inputs(cluster, controllers)
+    cluster.traffic.solver_inputs = _solver_inputs(cluster, controllers, plan)
     cluster.on_traffic_solved()
 
 
-def _solve_rates(graph: CallGraph, controllers: list[IngressController]) -> CallGraph:
+def _settle_rates(
+    cluster: NetworkCluster, controllers: list[IngressController]
+) -> tuple[CallGraph, CpuPlan]:
+    """Compute the rates again until they fit the CPU that the pods get. Return them with the usage that they cause."""
+    allowances: Demand = {}
+    graph = _solve_rates(CallGraph(cluster), controllers, allowances)
+    demand, calls = usage.list_served(cluster), usage.CallEstimate(graph.call_rates)
+    plan, passes = CpuPlan(cluster, demand | {CALLS: calls.rates}), 0
+    while passes < (CROWDED_PASSES_MAX if plan.shares else OVERLOAD_PASSES_MAX):
+        wanted = plan.list_allowances()
+        graph.capacity |= plan.list_ceilings(graph.call_rates) | wanted.pop(CALLS, {})
+        # Calls that an overloaded pod drops cause no further calls, which may relieve other pods.
+        if (busy := graph.busy_pods()) == graph.backlogs and wanted == allowances:
+            break
+        allowances, passes = wanted, passes + 1
+        graph = _solve_rates(CallGraph(cluster, busy), controllers, allowances)
+        calls.update(graph)
+        if calls.rates != plan.demand[CALLS]:
+            plan = CpuPlan(cluster, demand | {CALLS: calls.rates}, plan)
+    if passes:
+        plan = CpuPlan(cluster, usage.list_served(cluster) | {CALLS: graph.call_rates}, plan)
+    return graph, plan
+
+
+def _solve_rates(
+    graph: CallGraph, controllers: list[IngressController], allowances: Demand
+) -> CallGraph:
     """Compute the rates of all routes and clients, and of the calls that they cause."""
-    for name, route in sorted(graph.cluster.traffic.state.routes.items()):
+    traffic = graph.cluster.traffic
+    for name, route in sorted(traffic.state.routes.items()):
+        traffic.allowances = allowances.get(name, {})
         outcome = _solve_route(graph, name, route.rps, controllers)
         (route.rates,) = outcome.parts
         route.service, route.canary = outcome.service, outcome.canary
         route.obstacles = obstacles.merge(outcome.obstacles) or UNSET
+    traffic.allowances = allowances.get(CLIENTS, {})
     clients.solve_client_rates(graph.cluster, graph)
+    traffic.allowances = {}
     graph.propagate()
     return graph
 
@@ -179,18 +205,21 @@ def _defer_if_throttled(cluster: NetworkCluster, event: Event) -> bool:
 def _is_up_to_date(cluster: NetworkCluster) -> bool:
     """Return whether the inputs of the last solve are unchanged."""
     solved = cluster.traffic.solver_inputs
-    return solved is not None and all(
-        get_ingress_tables(cluster, machine) is tables for machine, tables in solved.tables
+    return (
+        solved is not None
+        and all(get_ingress_tables(cluster, machine) is tables for machine, tables in solved.tables)
+        and not usage.find_crowded(cluster, solved.node_load)
     )
 
 
 def _solver_inputs(
-    cluster: NetworkCluster, controllers: list[IngressController]
+    cluster: NetworkCluster, controllers: list[IngressController], plan: CpuPlan
 ) -> SolverInputs | None:
     """Return the inputs of this solve, or None if they're too complex to track."""
     state = cluster.traffic.state
     if (
         cluster.outside.balancer
+        or plan.was_crowded
         or state.clients
         or state.callers
         or any(balancer_address(cluster, name) for name in state.routes)
@@ -211,7 +240,7 @@ def _solver_inputs(
     pods = frozenset(peer.pod for peer in peers)
     if any(cluster.store.get(Pod, key) is None for key in pods):
         return None
-    return SolverInputs(tuple(tables.items()), pods)
+    return SolverInputs(tuple(tables.items()), pods, plan.node_load)
 
 
 def _backend_health(cluster: NetworkCluster) -> dict[str, bool]:

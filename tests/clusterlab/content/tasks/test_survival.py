@@ -67,7 +67,7 @@ def test_a_passing_design_is_compared_with_the_best_known_cost(cost, word):
 @pytest.mark.parametrize(
     ("shortcut", "check"),
     [
-        ("kubectl set resources deployment web --requests=cpu=1m --limits=cpu=1", "budget"),
+        ("kubectl set resources deployment web --requests=cpu=1m --limits=cpu=1", "rules"),
         ("kubectl autoscale deployment web --cpu=10% --min=1 --max=4", "budget"),
         ("kubectl delete deployment pay", "node"),
     ],
@@ -155,7 +155,7 @@ def split_web_by_zone(replicas):
         container = {
             "name": "web",
             "image": "shop.local/web:1.4",
-            "resources": {"requests": {"cpu": "250m"}},
+            "resources": {"requests": {"cpu": "250m"}, "limits": {"cpu": "325m"}},
             "readinessProbe": {"httpGet": {"path": "/ready", "port": 8080}},
         }
         pod = {"nodeSelector": {"topology.kubernetes.io/zone": zone}, "containers": [container]}
