@@ -13,6 +13,10 @@ clues:
 evidence: kubectl describe deployment cart
 shortest: [kubectl top pods, kubectl describe deployment cart]
 repair: [kubectl set resources deployment/cart --limits=cpu=500m]
+also:
+  - - >-
+      kubectl patch deployment cart --type=json -p
+      '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits/cpu"}]'
 lazy:
   - {lines: [kubectl scale deployment cart --replicas=3], loses: fixed}
   - {lines: [kubectl rollout undo deployment/web], loses: restored}
