@@ -61,9 +61,10 @@ def script_failure(script: str, kind: str, target: str, commands: list[str]) -> 
     return Failure(id, kind, title, tuple(commands), script)
 
 
-def load_command(route: str, rps: int) -> str:
-    """Return the command that sets a route's traffic."""
-    return f"load {min(rps, LOAD_MAX_RPS)}/s {quote(f'http://{route}')}"
+def load_command(route: str, rps: int, is_guessed: bool = False) -> str:
+    """Return the command that sets a route's traffic. The app may not have the page that a guess asks for."""
+    command = f"load {min(rps, LOAD_MAX_RPS)}/s {quote(f'http://{route}')}"
+    return f"{command} --allow-404" if is_guessed else command
 
 
 class _Planner:
@@ -148,7 +149,8 @@ class _Planner:
     def traffic(self, steady: list[str]) -> Iterator[Failure]:
         routes = self._world.traffic.state.routes
         commands = [
-            f"{load_command(name, routes[name].rps * SURGE_FACTOR)} --ramp=5m"
+            load_command(name, routes[name].rps * SURGE_FACTOR, routes[name].allows_404)
+            + " --ramp=5m"
             + (" --keep" if routes[name].keep_alive else "")
             for name in dict.fromkeys(name for app in self._apps for name in app.routes)
             if name not in steady

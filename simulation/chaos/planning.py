@@ -110,7 +110,10 @@ def _find_saturated_routes(copy: Runner, synthetic_routes: list[str]) -> list[st
     routes = copy.lab.world.traffic.state.routes
     copy.run(
         [
-            *(load_command(name, routes[name].rps * SURGE_FACTOR) for name in synthetic_routes),
+            *(
+                load_command(name, routes[name].rps * SURGE_FACTOR, is_guessed=True)
+                for name in synthetic_routes
+            ),
             "wait 5s",
         ]
     )
@@ -230,7 +233,7 @@ def _send_light_traffic(runner: Runner, rules: Rules, notes: list[Reason]) -> li
             commands.extend([*lines, "wait 5s"])
 
     def send(rates: dict[str, int]) -> None:
-        play([load_command(*each) for each in rates.items()])
+        play([load_command(*each, is_guessed=True) for each in rates.items()])
 
     if not rules.is_graded and (exposed := list_node_port_services(world)):
         play([add_load_balancer(each) for each in exposed])

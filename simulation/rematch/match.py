@@ -91,7 +91,8 @@ def judge_attempt(match: Match, changed: Snapshot) -> Verdict:
     runner = open_copy(changed)
     world = runner.lab.world
     traffic = dict.fromkeys(world.traffic.state.routes, 0) | match.traffic
-    runner.run([load_command(name, rps) for name, rps in traffic.items()])
+    guessed = {name for name, each in world.traffic.state.routes.items() if each.allows_404}
+    runner.run([load_command(name, rps, name in guessed) for name, rps in traffic.items()])
     wait_until_steady(runner)
     apps = _find_apps(world)
     for each in match.first.apps:

@@ -41,6 +41,8 @@ class Route(State):
     """For each Service port, each pod's share of the keep-alive connections."""
     obstacles: tuple[Obstacle, ...] | msgspec.UnsetType = msgspec.UNSET
     """Where its requests fail or are retried."""
+    allows_404: bool = False
+    """Whether an app's 404 counts as served, because the path is only a guess."""
 
 
 class Client(State):

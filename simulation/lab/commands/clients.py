@@ -30,11 +30,12 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
     """The duration of a ramp or a spike, or the period of a wave."""
     keeps: bool = False
     """Whether clients keep their connections open, which pins each client to one pod."""
+    allows_404: bool = False
 
     declaration = FaultDeclaration(
-        usage="load 500/s http://shop.local/ [--ramp=5m|--spike=5m|--wave=5m] [--keep]",
+        usage="load 500/s http://shop.local/ [--ramp=5m|--spike=5m|--wave=5m] [--keep] [--allow-404]",
         group="traffic",
-        description="Set the rate of user requests: immediately, gradually (--ramp), temporarily (--spike) or up and down (--wave). --keep uses WebSocket-style connections, which stay with one pod. Ordinary HTTP keep-alive doesn't pin a pod behind an Ingress.",
+        description="Set the rate of user requests: immediately, gradually (--ramp), temporarily (--spike) or up and down (--wave). --keep uses WebSocket-style connections, which stay with one pod. Ordinary HTTP keep-alive doesn't pin a pod behind an Ingress. --allow-404 counts an app's 404 as served, for a path that you've only guessed.",
         stories={
             "load-set": FaultEvent(
                 "Traffic to {route} changed from {old} to {rps} requests per second",
@@ -62,15 +63,15 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
         """Parse the rate and the URL in either order, and a shape with its duration."""
         names = []
         shape, duration_s = "", 0
-        keep_connections = False
+        switches = set()
         words = list(words)
         while words:
             word, equals, time = words.pop(0).partition("=")
             if word in SHAPES and (equals or words) and not shape:
                 time = time if equals else words.pop(0)
                 shape, duration_s = word.removeprefix("--"), parse_duration(time, word) // SECOND
-            elif word == "--keep":
-                keep_connections = True
+            elif word in ("--keep", "--allow-404"):
+                switches.add(word)
             elif word.startswith("-"):
                 raise CommandError(
                     message("unexpected-option", command="load", option=word, usage=usage), 2
@@ -92,7 +93,8 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
             int(match[1]),
             shape,  # type: ignore[arg-type]
             duration_s,
-            keep_connections,
+            "--keep" in switches,
+            "--allow-404" in switches,
         )
 
     def to_words(self) -> list[str]:
@@ -102,6 +104,8 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
             words.append(f"--{self.shape}={self.over_s}s")
         if self.keeps:
             words.append("--keep")
+        if self.allows_404:
+            words.append("--allow-404")
         return words
 
     def run(self, world: World, id: str, actor: str) -> None:
@@ -112,6 +116,7 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
         # Record the change first, so that its effects can name it as their cause.
         self._record_change(world)
         world.set_load(self.route, self.rps, self.shape, self.over_s * SECOND, self.keeps)
+        world.traffic.state.routes[self.route].allows_404 = self.allows_404
         if self.rps and not world.traffic.is_routed(world, self.route):
             world.add_to_ledger("load-unled", f"Route/{self.route}", route=self.route)
 

@@ -120,6 +120,13 @@ def _failing_pods(
     endpoint_pods = {each.pod for each in targets}
     failure_rates = {}
     for pod, rate in truncate_list(each for each in route.rates.pods if each[0] in endpoint_pods):
-        result = graph.deliver(Rates(rate, pods=((pod, rate),)), targets, host, path, scheme="")
+        result = graph.deliver(
+            Rates(rate, pods=((pod, rate),)),
+            targets,
+            host,
+            path,
+            scheme="",
+            allows_404=route.allows_404,
+        )
         failure_rates[pod] = rate - result.ok
     return failure_rates

@@ -28,7 +28,7 @@ def failed_so_far(runner, routes):
 def test_each_cell_equals_playing_its_failure_by_hand(scenario):
     own = lab("load 0/s http://shop.local/cart", scenario=scenario)
     start, plan = prepare(own)
-    assert "load 10/s http://shop.local/cart" in plan.setup
+    assert "load 10/s http://shop.local/cart --allow-404" in plan.setup
     for failure in plan.failures:
         result, by_hand = run_failure(start, plan.apps, failure), Runner(own.thaw())
         by_hand.run(plan.setup)

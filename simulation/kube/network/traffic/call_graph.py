@@ -9,6 +9,7 @@ A caller allows for its callee's own timeouts, so that the callee can still fall
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from zlib import crc32
 
 from msgspec.structs import replace
@@ -18,6 +19,7 @@ from simulation.containers.apps.protocol import AppRequest, AppResponse, Call, R
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
+from simulation.kube.controllers.framework.history import REVISION_LABEL
 from simulation.kube.limits import CALL_DEPTH_MAX, CALLER_SAMPLES_MAX, PREDICTED_REQUESTS_MAX
 from simulation.kube.network import policies
 from simulation.kube.network.cluster import NetworkCluster
@@ -177,11 +179,17 @@ class CallGraph:
         path: str,
         scheme: str = protocol.HTTP,
         headers: Mapping[str, str] = {},
+        allows_404: bool = True,
     ) -> Rates:
-        """Pass requests that reached their endpoints to the apps, and count those that they fail or delay."""
-        if not self.caller_pods:
-            return rates
+        """Pass requests that reached their endpoints to the apps, and count those that they fail or delay.
+
+        allows_404: whether a missing page is an ordinary response. To a customer, it's a failure.
+        """
         ports = {target.pod: target.port for target in targets}
+        page = AppRequest(0, path, headers={**headers, "host": host}, scheme=scheme)
+        missing = set() if allows_404 else self._find_pods_without(page, rates, ports)
+        if not self.caller_pods and not missing:
+            return rates
         # `rates` already counts the requests that a slow link alone makes slow or late.
         link_delays = {target.pod: target.extra_latency_ms for target in targets}
         ok, slow, failed = rates.ok, rates.slow, dict(rates.failed)
@@ -190,10 +198,7 @@ class CallGraph:
             wait, lost, cause = self.backlogs.get(pod, NO_BACKLOG).delay, 0, ""
             stalled = 0
             if pod in self.caller_pods:
-                request = AppRequest(
-                    ports[pod], path, headers={**headers, "host": host}, scheme=scheme
-                )
-                handling = self._handle(pod, request)
+                handling = self._handle(pod, replace(page, port=ports[pod]))
                 handling.rate += served
                 wait += CLIENT_TIMEOUT if handling.hangs else handling.latency_ms
                 lost, cause = (
@@ -202,6 +207,8 @@ class CallGraph:
                 )
                 # The requests that fail are the ones that waited for a timeout, so the others don't.
                 stalled = handling.stalled_ms if lost else 0
+            if pod in missing:
+                lost, cause = served, APP_ERROR
             weighted_time += served * wait
             latency = link_delays[pod] + wait - stalled
             if lost < served and link_delays[pod] < CLIENT_TIMEOUT <= latency:
@@ -218,6 +225,27 @@ class CallGraph:
             min(rates.latency_ms + mean_wait, CLIENT_TIMEOUT) if mean_wait else rates.latency_ms
         )
         return replace(rates, ok=ok, slow=slow, failed=failed, latency_ms=latency)
+
+    def _find_pods_without(
+        self, page: AppRequest, rates: Rates, ports: Mapping[str, int]
+    ) -> set[str]:
+        """Return the pods that respond to a request with a 404."""
+        missing = set()
+        is_missing_in: dict[Key, bool] = {}
+        for name, _ in rates.pods:
+            if name in self.caller_pods:
+                if is_not_found(self._handle(name, replace(page, port=ports[name])).reply):
+                    missing.add(name)
+            elif pod := self.cluster.store.get(Pod, name):
+                # These apps depend on nothing, so one replica answers for all that share its template.
+                revision = pod.metadata.labels.get(REVISION_LABEL)
+                template = (owner_uid(pod) or name, revision, ports[name])
+                if template not in is_missing_in:
+                    reply, _ = self._serve(pod, replace(page, port=ports[name]))
+                    is_missing_in[template] = is_not_found(reply)
+                if is_missing_in[template]:
+                    missing.add(name)
+        return missing
 
     def propagate(self) -> None:
         """Pass the rates of delivered requests on to the calls that they cause."""
@@ -435,6 +463,11 @@ def _unconnected(call: Call, service: str, reply: Reply) -> CallNode:
             DNS_TIMEOUT if reply.is_dns_down else cause_of(reply.error), FULL_SHARE, reply
         )
     return outgoing_call
+
+
+def is_not_found(reply: Reply) -> bool:
+    """Return whether a reply is a 404."""
+    return reply.response is not None and reply.response.code == HTTPStatus.NOT_FOUND
 
 
 def _is_failure(reply: Reply) -> bool:

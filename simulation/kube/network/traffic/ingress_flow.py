@@ -61,7 +61,7 @@ def solve_ingress_flow(
     graph: CallGraph, controller: IngressController, name: str, rate: MilliRate, count: int
 ) -> FlowResult:
     """Return the outcomes of a route's requests through one of `count` controllers."""
-    cluster = graph.cluster
+    cluster, route = graph.cluster, graph.cluster.traffic.state.routes[name]
     destination = destination_of(cluster, controller, name)
     if destination.rule is None:
         failed = {destination.failure_cause: rate} if destination.failure_cause and rate else {}
@@ -106,14 +106,22 @@ def solve_ingress_flow(
             tried_targets = ordered_targets[: max_tries(options)]
             responding_targets = [each for each in tried_targets if each.state == RESPONDS]
             targets = responding_targets[:1] or tried_targets
-        weighted_targets = weight_targets(cluster.traffic.state.routes[name], backend, targets)
+        weighted_targets = weight_targets(route, backend, targets)
         policy = build_retry_policy(cluster, options, link_delay)
         flow_rates = _solve_with_connection_limit(
             part, weighted_targets, policy, options.rate_limit
         )
         for each in flow_rates:
             parts.append(
-                graph.deliver(each, weighted_targets, host, destination.path, scheme, headers)
+                graph.deliver(
+                    each,
+                    weighted_targets,
+                    host,
+                    destination.path,
+                    scheme,
+                    headers,
+                    allows_404=route.allows_404,
+                )
             )
             key = backend.partition(":")[0]
             obstacles += at_endpoints(

@@ -9,7 +9,7 @@ from simulation.containers import docker_requests, published_ports
 from simulation.containers.apps.protocol import HTTP, SERVER_ERROR, TIMED_OUT, AppRequest
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import TLS_MISMATCH, Rates, Target, skip_refusing, solve_flow
-from simulation.kube.network.traffic.call_graph import APP_ERROR, APP_HANGS
+from simulation.kube.network.traffic.call_graph import APP_ERROR, APP_HANGS, is_not_found
 
 CAPACITY = 400_000
 """The rate that one container can serve with two cores, in thousandths of a request per second."""
@@ -42,6 +42,8 @@ def balance_route(cluster: NetworkCluster, route: str, rate: int) -> Rates:
         elif reply.response is None or reply.response.code >= SERVER_ERROR:
             cause = APP_HANGS if reply.error == TIMED_OUT else APP_ERROR
             rates = _with_failures(rates, cause, served)
+        elif is_not_found(reply) and not cluster.traffic.state.routes[route].allows_404:
+            rates = _with_failures(rates, APP_ERROR, served)
     return rates
 
 

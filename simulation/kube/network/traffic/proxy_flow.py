@@ -52,11 +52,16 @@ def solve_proxy_flow(
             )
             for each in resolve_upstream_targets(cluster, proxy.pod, tables, backend.name)
         ]
-        targets = weight_targets(cluster.traffic.state.routes[name], backend.name, targets)
+        route = cluster.traffic.state.routes[name]
+        targets = weight_targets(route, backend.name, targets)
         host = routing.upstream_host(rule.http, backend, request.host)
         headers = forwarded_headers(request)
         rates = solve_flow(part, targets, policy)
-        parts.append(graph.deliver(rates, targets, host, decision.path, HTTP, headers))
+        parts.append(
+            graph.deliver(
+                rates, targets, host, decision.path, HTTP, headers, allows_404=route.allows_404
+            )
+        )
         obstacles += at_endpoints(parts[-1], service, targets, graph.failing_pods, retries=False)
     canary = services[-1] if services[-1] != services[0] else ""
     return FlowResult(tuple(parts), services[0], canary, obstacles=tuple(obstacles))

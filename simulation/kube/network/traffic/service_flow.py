@@ -75,9 +75,8 @@ def solve_service_flow(graph: CallGraph, name: str, rate: MilliRate) -> FlowResu
             replace(each, extra_latency_ms=each.extra_latency_ms + link_delay)
             for each in resolved_targets
         ]
-        targets = weight_targets(
-            cluster.traffic.state.routes[name], node if is_local else key, targets
-        )
+        route = cluster.traffic.state.routes[name]
+        targets = weight_targets(route, node if is_local else key, targets)
         share = rate // len(nodes) + (node_index < rate % len(nodes))
         proxies = {
             target.pod: found_proxy
@@ -87,7 +86,10 @@ def solve_service_flow(graph: CallGraph, name: str, rate: MilliRate) -> FlowResu
         if not proxies:
             authority, _, path = name.partition("/")
             rates = solve_flow(share, targets, NO_RETRIES)
-            parts.append(graph.deliver(rates, targets, authority.partition(":")[0], f"/{path}"))
+            host = authority.partition(":")[0]
+            parts.append(
+                graph.deliver(rates, targets, host, f"/{path}", allows_404=route.allows_404)
+            )
             obstacles += at_endpoints(parts[-1], key, targets, graph.failing_pods, retries=False)
             continue
         # A proxy's own capacity isn't modeled, and its requests' outcomes are decided behind it.
