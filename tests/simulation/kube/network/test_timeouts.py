@@ -35,6 +35,7 @@ def a_lab_with(*acts: dict[str, str | int]) -> Lab:
     """Return a lab with Ingresses that wait in their own way, after something has happened to it."""
     lab = a_lab()
     assert typed(lab, "kubectl apply -f all.yaml", {"all.yaml": INGRESSES}).status == 0
+    lab.world.set_load("shop.local/", 0)
     for host in HOSTS:
         lab.world.set_load(f"{host}/", 60)
     lab.advance(lab.now + 2 * SECOND)
