@@ -91,7 +91,7 @@ also:
 partial:
   no-headroom:
     earns: []
-    says: {zone: slow-autoscaler}
+    says: {zone: overloaded}
     do:
       - |
         sed -i 's/maxUnavailable: .*[0-9%]/maxUnavailable: 0/' shop.yaml
