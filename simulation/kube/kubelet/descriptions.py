@@ -132,7 +132,8 @@ def _apply(
     process = machine.processes[process_key(run.uid, container.name)]
     process.ports, process.serves_from = behavior.ports, container.started + behavior.ready_after
     guessed_memory = cluster.images.profile(spec.image).memory_under(memory_budget(run.pod, spec))
-    process.memory = min(description.memory or guessed_memory, machine.memory)
+    idle_memory = min(description.memory or guessed_memory, machine.memory)
+    process.memory = idle_memory + (process.load_memory or 0)
     history.record_memory(cluster, run, container)
     if addresses:
         cluster.on_app_started(run.pod, container.name)

@@ -13,9 +13,11 @@ from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import MilliRate
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.app_description import find_unknown_app
 from simulation.kube.rules.pod_resources import pod_level_resources, with_actual_resources
 from simulation.kube.rules.resource_list import resizable_requests
 from simulation.kube.rules.serving import server_of
+from simulation.kube.store.descriptions import description_of
 from simulation.machines.cpu import Claim, fair_shares, spare_cpu, usable_cpu
 from simulation.machines.machine import Machine
 
@@ -36,7 +38,12 @@ class Share(NamedTuple):
 def rps_per_core(cluster: NetworkCluster, pod: Pod) -> int:
     """Return how many requests per second a pod can serve with one core."""
     image = server_of(pod).image
-    return cluster.images.profile(image).capacity_rps if parse_reference(image) else 1
+    profile = cluster.images.profile(image)
+    # This runs for every pod in a solve, and most have one known image.
+    may_be_unknown = profile.is_assumed or len(pod.spec.containers) > 1
+    if may_be_unknown and find_unknown_app(pod.spec, cluster.images):
+        return description_of(cluster.store, pod).requests_per_core or profile.capacity_rps
+    return profile.capacity_rps if parse_reference(image) else 1
 
 
 def cpu_ceiling(machine: Machine, pod: Pod) -> MilliCpu:

@@ -57,3 +57,4 @@ def test_advice_about_capacity_says_when_it_rests_on_a_guess(run):
 
     assert "rests on a guess" in guessed and "200 requests per second per core" in guessed
     assert "guess" not in described
+    assert not advice(run(own_app(requests_per_core="2000"), "traffic", load=load))

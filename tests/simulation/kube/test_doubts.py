@@ -204,6 +204,14 @@ def test_an_app_takes_its_described_time_to_start():
     assert sum(each.ready for each in story.statuses()) == 3
 
 
+def test_requests_per_core_set_the_capacity():
+    story = Story(f"load 400/s {URL}", "wait 5s")
+    assert story.failed() > 0
+
+    story.run(annotate("requests-per-core=1000"), "wait 5s")
+    assert story.failed() == 0
+
+
 def test_an_app_that_needs_more_than_its_memory_limit_is_killed():
     story = Story(annotate("memory=300Mi"), "wait 1m")
     assert {each.last_state.terminated.reason for each in story.statuses()} == {"OOMKilled"}
