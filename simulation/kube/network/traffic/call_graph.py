@@ -19,7 +19,6 @@ from simulation.containers.apps.protocol import AppRequest, AppResponse, Call, R
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
-from simulation.kube.controllers.framework.history import REVISION_LABEL
 from simulation.kube.limits import CALL_DEPTH_MAX, CALLER_SAMPLES_MAX, PREDICTED_REQUESTS_MAX
 from simulation.kube.network import policies
 from simulation.kube.network.cluster import NetworkCluster
@@ -237,9 +236,8 @@ class CallGraph:
                 if is_not_found(self._handle(name, replace(page, port=ports[name])).reply):
                     missing.add(name)
             elif pod := self.cluster.store.get(Pod, name):
-                # These apps depend on nothing, so one replica answers for all that share its template.
-                revision = pod.metadata.labels.get(REVISION_LABEL)
-                template = (owner_uid(pod) or name, revision, ports[name])
+                # These apps depend on nothing, so one replica answers for all with the same labels.
+                template = (owner_uid(pod) or name, ports[name], *pod.metadata.labels.items())
                 if template not in is_missing_in:
                     reply, _ = self._serve(pod, replace(page, port=ports[name]))
                     is_missing_in[template] = is_not_found(reply)
