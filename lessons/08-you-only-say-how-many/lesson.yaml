@@ -49,7 +49,7 @@ controls:
 
 steps:
   - id: whack
-    figures: [stage workers alone control-plane deployments replicas suffixes speech cart]
+    figures: [deployment cart suffixes]
     controls: [delete]
     do:
       speed: auto
@@ -77,7 +77,7 @@ steps:
     after: {light: [deployment/cart]}
 
   - id: number
-    figures: [stage workers alone control-plane deployments replicas controller cart]
+    figures: [deployment cart loop]
     explanations: always
     do:
       control: editor deployment.yaml
@@ -97,7 +97,7 @@ steps:
     after: {light: [controller]}
 
   - id: monday
-    figures: [stage workers alone control-plane deployments template customers cart]
+    figures: [deployment cart customers]
     recall: {first: true, right: b, about: a-node-dies/ask/predict}
 
   - id: nest
@@ -132,7 +132,7 @@ steps:
     after: {light: [pod/preview]}
 
   - id: list
-    figures: [stage workers alone control-plane deployments template search preview cart]
+    figures: [deployment search preview]
     do:
       control: editor search.yaml
       applies: true
@@ -178,7 +178,7 @@ steps:
     after: {light: [deployment/search]}
 
   - id: write
-    figures: [stage workers alone control-plane deployments template catalog search preview cart]
+    figures: [deployment catalog search preview]
     do:
       control: editor catalog.yaml
       applies: true
@@ -233,7 +233,7 @@ steps:
     after: {light: [deployment/catalog]}
 
   - id: again
-    figures: [stage workers alone control-plane deployments replicas suffixes catalog search preview cart]
+    figures: [deployment catalog search preview suffixes]
     predict:
       right: b
       outcomes:
@@ -247,13 +247,13 @@ steps:
     after: {light: [deployment/catalog]}
 
   - id: desired
-    figures: [stage workers alone control-plane deployments template controller catalog search preview cart]
+    figures: [deployment catalog search preview loop]
     rule: {about: number/after}
 
   - id: template
     start: new
     lab: &three-carts {scenario: default, adds: ./three-carts.yaml}
-    figures: [deployment cart versions rollout customers]
+    figures: [deployment cart rollout customers]
     predict:
       right: d
       outcomes:
@@ -290,7 +290,7 @@ steps:
     after: {light: [rollout]}
 
   - id: crash
-    figures: [stage workers alone control-plane deployments template replicasets customers web]
+    figures: [deployment web replicasets customers]
     predict:
       right: c
       outcomes:
@@ -331,7 +331,7 @@ steps:
     after: {light: [replicasets]}
 
   - id: limits
-    figures: [stage workers alone customers control-plane replicasets web]
+    figures: [deployment web replicasets customers]
     controls: [web-surge, web-unavailable]
     say: {light: [replicasets]}
     predict:
@@ -365,7 +365,7 @@ steps:
     after: {light: [replicasets]}
 
   - id: repair
-    figures: [stage workers alone control-plane deployments template replicasets customers web]
+    figures: [deployment web replicasets customers]
     do:
       control: terminal
       goal: &works 'deployment("web").image in ["shop.local/web:1.4", "shop.local/web:1.5"]'
@@ -388,7 +388,7 @@ steps:
     after: {light: [replicasets]}
 
   - id: your-turn
-    figures: ["stage workers alone control-plane deployments template versions customers {app}"]
+    figures: ["deployment {app} customers"]
     challenge:
       hints_done:
         - 'deployment("{app}").exists && !pod("{app}-demo").exists'
@@ -397,7 +397,7 @@ steps:
     optional: true
     start: new
     lab: *three-carts
-    figures: [stage workers alone control-plane deployments template replicasets web]
+    figures: [deployment web replicasets]
     say: {}
     run:
       acts: [kubectl set image deployment/web web=shop.local/v2/web:2.0]
@@ -407,14 +407,14 @@ steps:
 
   - id: read-log
     optional: true
-    figures: [stage workers alone control-plane deployments template replicasets web]
+    figures: [deployment web replicasets]
     do:
       terminal: kubectl logs {relapse.pod}
     after: {}
 
   - id: undo
     optional: true
-    figures: [stage workers alone control-plane deployments template replicasets web]
+    figures: [deployment web replicasets]
     do:
       control: terminal
       commands: [kubectl rollout undo deployment/web]
@@ -435,7 +435,7 @@ steps:
 
   - id: pace
     optional: true
-    figures: [stage workers alone control-plane deployments template versions customers shutters cart]
+    figures: [deployment cart customers]
     controls: [surge, unavailable, version]
     do:
       speed: auto
@@ -467,7 +467,7 @@ steps:
 
   - id: night
     optional: true
-    figures: [stage workers alone control-plane deployments template versions pay]
+    figures: [deployment pay]
     say: {}
     run:
       acts: [kubectl set image pods -l app=pay pay=shop.local/pay:1.5]
@@ -477,7 +477,7 @@ steps:
 
   - id: morning
     optional: true
-    figures: [stage workers alone control-plane deployments template versions pay]
+    figures: [deployment pay]
     predict:
       right: b
       outcomes:
@@ -494,7 +494,7 @@ steps:
   - id: record
     optional: true
     start: night
-    figures: [stage workers alone control-plane deployments replicas controller cart]
+    figures: [deployment cart loop]
     explanations: always
     predict:
       right: b

@@ -21,7 +21,7 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
     visit: Visit, screen: dict
 ) -> None:
     learner = Learner(visit(bypass_csp=True, **screen), "you-only-say-how-many")
-    figure = learner.page.locator("#place [data-stage]")
+    figure = learner.page.locator("#place [data-close-up]")
     pods = figure.locator("[data-kind=Pod][data-key^='default/cart-']")
     expect(pods).to_have_count(4)
     assert learner.visitor.axe_violations() == []
@@ -32,14 +32,14 @@ def test_a_lesson_step_shows_a_deployment_with_a_working_control(
 
     learner.wait_for_phase("after")
     expect(pods).to_have_count(4)
-    controller = figure.locator("[data-card=controller]")
+    controller = figure.locator("[data-name=controller]")
     expect(controller).to_be_hidden()
     learner.continue_button.click()
     learner.wait_for_phase("do")
     learner.visitor.control("order", {"do": "kubectl", "argv": SCALE.split(), "files": {}})
     learner.wait_for_phase("after")
-    expect(controller).to_contain_text("wants 3")
-    expect(controller).to_contain_text("deleted")
+    expect(figure.locator("[data-want]")).to_have_text("3")
+    expect(controller).to_contain_text("counted 4 → deleted")
     expect(pods).to_have_count(3)
 
 

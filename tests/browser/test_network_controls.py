@@ -20,7 +20,7 @@ def test_localhost_only_reaches_a_container_in_the_same_pod(visit: Visit) -> Non
     page = player.page
     call = page.get_by_role("button", name="Call localhost:9000 from web")
     call.click()
-    expect(page.locator("#place [data-end=call]")).to_contain_text("Connection refused")
+    expect(page.locator("#place [data-call]")).to_contain_text("Connection refused")
 
     tickets = page.locator("#diagram [data-chip=tickets]")
     expect(tickets.get_by_role("button", name="Move to web pod")).to_be_visible()

@@ -1,28 +1,11 @@
-// What the `pod`, `service` and `ingress` figures say about some pods, and where their wires go.
+// What the `service` and `ingress` figures say about some pods, and where their wires go.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { appColor } from "../../static/js/cluster/color.ts";
 import { route } from "../../static/js/views/figures/kit/route.ts";
-import { callWires } from "../../static/js/views/figures/pod-model.ts";
 import { failsAtPods, podCause, serviceCause, shownName } from "../../static/js/views/figures/service-model.ts";
-
-const specs = [{ name: "page", ports: [8080] }, { name: "tickets", ports: [9000] }];
-
-function pathOf(call) {
-  const wires = callWires({ sender: "web", container: "tickets", code: 200, ...call }, [{ key: "web", specs }, { key: "raffle", specs }]);
-  return [wires[0].from, wires.at(-1).to, wires.at(-1).state];
-}
-
-test("a call goes from the calling container to the one that listens on the port", () => {
-  assert.deepEqual(pathOf({ receiver: "raffle", port: 8080 }), ["web tickets", "raffle page", "flowing"]);
-  assert.deepEqual(pathOf({ receiver: "web", port: 9000 }), ["web tickets", "web tickets", "flowing"]);
-});
-
-test("a call without a response ends at its address", () => {
-  assert.deepEqual(pathOf({ receiver: "", port: 9000, code: 0 }), ["web tickets", "call", "broken"]);
-});
 
 test("only a generated name is shortened to its app", () => {
   assert.deepEqual(["gift-7d9c5b6f4-zt9lm", "gift-test"].map((name) => shownName({ name, app: name }, "gift")), ["gift", "gift-test"]);

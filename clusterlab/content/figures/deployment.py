@@ -1,12 +1,14 @@
-"""`deployment NAME [OPTION…]`: a preset of the stage, with a Deployment, its template's image and its pods.
+"""`deployment NAME [APP…] [OPTION…]`: the close-up of a Deployment: the pods that it wants and has, and its template.
+
+The pods of any other app that it names stand beside them, faded.
 
 - `loop` adds the controller's latest decision: how many pods it wanted, how many it counted, and what it did.
   It's hidden while the step withholds its `explanations`.
 - `replicasets` adds its ReplicaSets.
 - `rollout` lists the pods that the latest rollout created and deleted, in order.
-- `versions` labels each pod with its image's tag.
-- `customers` adds the requests to the Service with the same name.
-- `stored` is accepted, but the stage always draws the Deployment inside the control plane.
+- `suffixes` labels each pod with the end of its name instead of its image's tag, and marks the new ones.
+- `customers` adds how the requests to its Service are doing.
+- `versions` and `stored` change nothing, because it always has the tags and the control plane.
 """
 
 from collections.abc import Sequence
@@ -20,18 +22,16 @@ SHOWN_BY_OPTION = {
     "rollout": ["rollout"],
     "versions": [],
     "customers": ["users"],
-    "stored": ["control-plane"],
+    "stored": [],
+    "suffixes": [],
 }
 
 
 def _shows(tables: Tables, arguments: Sequence[str]) -> list[str]:
-    name, *options = arguments
-    names = [f"deployment/{name}", "template"]
-    names += [each for option in options for each in SHOWN_BY_OPTION[option]]
-    if "stored" in options:
-        return names
-    nodes = [] if "versions" in options else machine_names(tables, "worker")
-    return [*names, f"pod/{name}", "new-pods", *nodes]
+    name, *words = arguments
+    names = [f"deployment/{name}", f"pod/{name}", "template", "control-plane", "new-pods"]
+    names += [each for word in words for each in SHOWN_BY_OPTION.get(word, [f"pod/{word}"])]
+    return [*names, *machine_names(tables, "worker")]
 
 
-FIGURE = Figure(_shows, required=("DEPLOYMENT",), options=tuple(SHOWN_BY_OPTION))
+FIGURE = Figure(_shows, required=("DEPLOYMENT",), options=tuple(SHOWN_BY_OPTION), takes_names=True)

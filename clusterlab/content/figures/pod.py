@@ -1,12 +1,13 @@
-"""`pod WORKLOAD… [OPTION…]`: the inside of some workloads' pods: IP addresses, containers and ports.
+"""`pod WORKLOAD… [OPTION…]`: the close-up of some workloads' pods, with their IP addresses and containers.
 
-- `calls` draws the learner's latest request in the terminal, if it came from the first workload.
+- `calls` adds the ports, and draws the learner's latest request in the terminal, if it came from the first workload.
 - `outside` adds the learner's computer, outside the cluster, and the latest request from there.
+- `images` adds each container's image, which a single pod without other options has anyway.
 - `uptime` adds how long each container has been running, and how often it has restarted.
 - `volumes` adds the volumes that the containers mount, and each emptyDir's mount paths and first file.
-- `requests` shows each container's CPU request instead of its ports.
+- `requests` adds each container's CPU request.
 - `raffle-tickets` draws the requests that a pod has counted as tickets. The third one wins a bicycle.
-- `small` draws each container as one line, so that several pods fit.
+- `small` draws a single pod at the size that several would have.
 """
 
 from collections.abc import Sequence
@@ -14,7 +15,7 @@ from collections.abc import Sequence
 from clusterlab.content.figures.figure import Figure
 from simulation.projection.deltas import Tables
 
-OPTIONS = ("calls", "outside", "raffle-tickets", "requests", "small", "uptime", "volumes")
+OPTIONS = ("calls", "images", "outside", "raffle-tickets", "requests", "small", "uptime", "volumes")
 
 
 def _shows(tables: Tables, words: Sequence[str]) -> list[str]:

@@ -5,9 +5,10 @@ it doesn't exist yet. Any other name is an app: the pods of other apps are muted
 are left out. The first app is the subject of layers such as `template` and `placement`.
 
 `LAYERS` says what each layer draws. These figures are presets of the stage, and a step's presets are merged into one
-picture: `workers`, `capacity`, `traffic`, `heartbeats`, `control-plane`, `deployment`, `node-pool` and `servers`.
+picture: `workers`, `capacity`, `traffic`, `heartbeats`, `control-plane`, `node-pool` and `servers`.
 
-The layers `placement`, `drain` and `disks` stand for the figures `placement`, `drain` and `zones`.
+The layers `placement`, `drain` and `disks` stand for the figures `placement`, `drain` and `zones`. The layers
+`controller`, `replicasets` and `rollout` stand for the figure `deployment`.
 """
 
 from collections.abc import Iterator, Sequence

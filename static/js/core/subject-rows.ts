@@ -37,6 +37,13 @@ export interface DiskContents {
   order_count?: number;
 }
 
+export interface InsideRow {
+  /** `started` is null unless the container really runs. */
+  containers: { name: string; image: string; ports: number[]; cpu: number; started: number | null; restarts: number }[];
+  /** `mounts` has the path of each container that mounts it. */
+  volumes: { name: string; type: string; mounts: Record<string, string> }[];
+}
+
 export interface Peer {
   type: string;
   pods: string;
@@ -58,6 +65,7 @@ export interface SubjectRows {
   /** By unit: "cpu", in millicores, and "workers". */
   cost: { amount: number; settled: number };
   counters: Record<string, number>;
+  inside: InsideRow;
   manifest: { objects: ManifestObject[] | null };
   config: {
     data: Record<string, string>;

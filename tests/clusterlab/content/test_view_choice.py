@@ -98,7 +98,7 @@ def test_a_lesson_taught_as_a_class_follows_its_steps_and_keeps_its_secrets() ->
     shown = dict(zip(places, views(text), strict=True))
 
     [figure] = shown["crash", "do"]["figures"]
-    assert {"stage", "replicasets", "web"} <= set(figure.split())
+    assert {"deployment", "replicasets", "web"} <= set(figure.split())
     explained = [("whack", "do"), ("whack", "after"), ("number", "do")]
     assert [shown[place]["explains"] for place in explained] == [False, True, True]
 

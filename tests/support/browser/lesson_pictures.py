@@ -114,7 +114,7 @@ def check_every_kind_of_wait_has_a_clock(page: Page, show: Show) -> None:
 @about("two-programs-one-address", "laptop", "en")
 def check_the_pod_figure_shows_mount_paths_and_each_pods_tickets(page: Page, show: Show) -> None:
     paths, bicycles = (
-        page.locator("#place [data-wire] code"),
+        page.locator("#place [data-mount]"),
         page.get_by_role("img", name="Bicycle"),
     )
 

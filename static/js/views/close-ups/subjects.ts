@@ -6,8 +6,10 @@ import type { Tables } from "../../core/rows.ts";
 /** By the kind of the selection. Each returns a figure's name, or nothing if this object has no close-up. */
 const FIGURES: Record<string, (store: Tables, key: string) => string | false | undefined> = {
   Container: () => "layers",
+  Deployment: () => "deployment",
 
   Machine: () => "servers systems",
+  Pod: () => "pod",
 };
 
 /** Return a thing's close-up, as a row of figures. */

@@ -55,18 +55,6 @@ const PRESETS: Record<string, Preset> = {
     },
     names: ["apps", "services"],
   },
-  deployment: {
-    layers: ["workers", "alone", "control-plane", "deployments", "template", "suffixes"],
-    options: {
-      loop: ["controller"],
-      replicasets: ["replicasets"],
-      rollout: ["rollout"],
-      versions: ["versions"],
-      customers: ["customers"],
-      stored: [],
-    },
-    names: ["apps", "services", "subject"],
-  },
   "node-pool": { layers: ["workers", ...TRAFFIC, "control-plane", "scheduler", "queue", "cost"], names: ["services"] },
   servers: {
     layers: ["workers", "memory", "basics", "control-plane", "deployments", "heartbeats"],

@@ -14,7 +14,7 @@ export interface FigureView {
   /** Null where nothing can be selected. */
   actions: {
     select(kind: string, key: string, byKey: boolean): void;
-    actionName?(key: string): string | undefined;
+    actionName?(key: string, text?: string): string | undefined;
     powerButton?(node: string): ComponentChildren;
     /** A lesson's control for moving nodes between buildings. */
     dragControl?(): ComponentChildren;

@@ -1,111 +1,29 @@
-// The control plane's cards that each explain one thing in a lesson: a controller's decision, a timer or the workers' cost.
+// The control plane's cards that each explain one thing in a lesson: a timer or the workers' cost.
 
 import { countFailures } from "../../../cluster/failures.ts";
 import { namesOf } from "../../../cluster/inventory.ts";
 import { nameSuffix } from "../../../cluster/status.ts";
-import type { AppRow } from "../../../core/app-rows.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
-import { between, lasting, many, number, span, t } from "../../../words.js";
+import { between, lasting, number, span, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
-import { activeGroups, latestDecision, rolloutActions } from "./deployment-history.ts";
-import { byAge, imageTag, isFinished } from "./pods.ts";
+import { byAge } from "./pods.ts";
 import { type Card, present, type Span } from "./scene.ts";
 import { progress, type Timer, timersOf, tolerationMs } from "./timers.ts";
 import { followedNode } from "./workers.ts";
 
-const ROLLOUT_STEPS_MAX = 8;
 /** An example price for a small cloud machine. */
 const WORKER_DOLLARS_PER_MONTH = 70;
 
 const title = (text: string, term?: string): Span => ({ text, look: "title", term });
 const podsOf = (store: Tables, app?: string): PodRow[] =>
   Object.values(store.table("pod")).filter((pod) => pod.app === app);
-const isActive = (pod: PodRow): boolean => Boolean(pod.owner) && pod.deleting === null && !isFinished(pod);
 
 export function lessonCards(view: View): Card[] {
-  const app = view.store.table("app")[`default/Deployment/${view.setup.subject}`];
   return present<Card>(
-    app && has(view, "controller") && controllerCard(view, app),
-    ...(app && has(view, "replicasets")
-      ? app.groups.toReversed().map((group) => replicaSetCard(view.store, app, group))
-      : []),
-    app && has(view, "rollout") && rolloutCard(view.store, app),
     ...(has(view, "timers") ? timerCards(view) : []),
     has(view, "timers") && !has(view, "follow") && replacementCard(view),
     ...(has(view, "cost") ? costCards(view.store) : []),
   );
-}
-
-/** The controller explains the outcome, so its steps stay hidden while a question is open. */
-function controllerCard(view: View, app: AppRow): Card {
-  const { store, explains } = view;
-  const card = { key: "controller", names: ["controller"] };
-  const heading = title(t("Controller"), "controller");
-  if (store.table("office")["kube-controller-manager"]?.lost !== false)
-    return { ...card, level: "bad", lines: [[heading], [{ text: `✕ ${t("stopped")}`, level: "bad" }]] };
-  if (!explains) return { ...card, look: "vacant", lines: [[{ text: "?" }]] };
-  const decision = latestDecision(store, app, store.readAt);
-  const counted = podsOf(store, app.name).filter(isActive).length;
-  const what =
-    decision &&
-    (decision.pods.length > 1 || !has(view, "suffixes")
-      ? many("{n} pod", "{n} pods", decision.pods.length)
-      : nameSuffix(decision.pods[0]));
-  const outcome = !what
-    ? counted === app.wanted
-      ? t("nothing to do")
-      : t("waiting")
-    : decision.verb === "created"
-      ? t("created {what}", { what })
-      : t("deleted {what}", { what });
-  // During a rollout, each decision is about one version.
-  const group = activeGroups(app).length > 1 && app.groups.find(({ name }) => name === decision?.replicaset);
-  const steps = [
-    t("wants {n}", { n: decision?.wanted ?? app.wanted }),
-    t("counted {n}", { n: decision?.counted ?? counted }),
-    outcome,
-  ];
-  return {
-    ...card,
-    lines: [
-      present(heading, group && { text: imageTag(group.image), look: "code" }),
-      [{ text: steps.join(" → "), level: decision ? "ok" : "" }],
-    ],
-  };
-}
-
-function replicaSetCard(store: Tables, app: AppRow, group: AppRow["groups"][number]): Card {
-  const pods = podsOf(store, app.name).filter((pod) => pod.owner === `ReplicaSet/${group.name}` && isActive(pod));
-  const failure = pods.find((pod) => pod.state === "bad")?.status;
-  const count = t("wants {wanted}, has {count} ready", {
-    wanted: group.wanted,
-    count: pods.filter((pod) => pod.ready).length,
-  });
-  return {
-    key: group.name,
-    names: ["replicasets"],
-    target: { kind: "ReplicaSet", key: `${app.ns}/${group.name}` },
-    level: failure ? "bad" : "",
-    lines: [
-      [{ text: "ReplicaSet", term: "replicaset" }, title(imageTag(group.image))],
-      present<Span>({ text: count }, failure && { text: failure, level: "bad" }),
-    ],
-  };
-}
-
-function rolloutCard(store: Tables, app: AppRow): Card {
-  const steps = rolloutActions(store, app)
-    .slice(0, ROLLOUT_STEPS_MAX)
-    .map(({ verb, isNew }, i): Span => ({
-      text: `${i + 1}. ${verb === "created" ? "+" : "−"} ${isNew ? t("new pod") : t("old pod")}`,
-      look: verb === "created" ? "pill" : "standby",
-    }));
-  return {
-    key: "rollout",
-    names: ["rollout"],
-    look: steps.length ? undefined : "vacant",
-    lines: [[title(t("Rollout"), "rollout")], steps.length ? steps : [{ text: t("Not started") }]],
-  };
 }
 
 /** Unless the learner knows it already, the second timer stays a question mark until it starts. */

@@ -1,0 +1,177 @@
+// A Deployment as the control plane keeps it: the count that it wants above the count that it has, and its template.
+
+import type { VNode } from "preact";
+import type { AppRow } from "../../core/app-rows.ts";
+import { many, number, t } from "../../words.js";
+import { Thing } from "../figures/kit/parts.tsx";
+import { nameOf, useView } from "../figures/kit/view.ts";
+import { CUBE, CubeEdges } from "../stage/icons.tsx";
+import { activeGroups, latestDecision, rolloutActions } from "../stage/model/deployment-history.ts";
+import { imageTag, shorten } from "../stage/model/pods.ts";
+import type { Census } from "./deployment-model.ts";
+import styles from "./deployment-board.module.css";
+import { Board } from "./kit/art.tsx";
+import { Stop } from "./kit/roads.tsx";
+
+/** Beyond this, each small cube stands for several pods. */
+const CUBES_MAX = 12;
+const ROLLOUT_STEPS_MAX = 8;
+const REPLICA_SETS_MAX = 3;
+
+type Look = "wanted" | "ready" | "waiting" | "failing";
+
+interface Props {
+  census: Census;
+  color: string;
+  shows: Record<"controller" | "replicaSets" | "rollout" | "details", boolean>;
+}
+
+export function DeploymentBoard({ census, color, shows }: Props): VNode {
+  const { store, explains } = useView();
+  const { key, name, row, members, want, have, ready } = census;
+  const app = store.table("app")[key] as AppRow | undefined;
+  if (!row)
+    return (
+      <Thing names={[`deployment/${name}`, "template"]} class={styles.vacant} isVacant>
+        {t("Deployment")} <b>{name}</b>
+      </Thing>
+    );
+  const looks = members
+    .filter(({ isCounted }) => isCounted)
+    .map(({ state, ready: isReady }): Look => {
+      if (state === "bad" || (explains && state === "ghost")) return "failing";
+      return isReady ? "ready" : "waiting";
+    });
+  const all = Math.max(want, have);
+  const scaled = (count: number) => Math.ceil(count * Math.min(1, CUBES_MAX / all)) || 0;
+  const had =
+    all <= CUBES_MAX && looks.length === have
+      ? looks
+      : Array.from({ length: scaled(have) }, (_, i): Look => (i < scaled(ready) ? "ready" : "waiting"));
+  return (
+    <>
+      <Board names={[`deployment/${name}`]} class={styles.board} style={{ "--app": color, "--cubes": scaled(all) }}>
+        <Thing object={["Deployment", `${row.ns}/${name}`]} names={[]} class={styles.title}>
+          <span>{t("Deployment")}</span> <b>{name}</b>
+        </Thing>
+        <div class={styles.counts}>
+          <span data-term="replicas">{t("Wants")}</span>
+          <b data-want>{number(want)}</b>
+          <Cubes looks={Array<Look>(scaled(want)).fill("wanted")} />
+          <span>{t("Has")}</span>
+          <b data-have data-level={have < want ? "warn" : undefined}>
+            {number(have)}
+          </b>
+          <Cubes looks={had} />
+          {(ready !== have || shows.details) && !shows.replicaSets && (
+            <em>{t("{ready} of {wanted} ready", { ready: number(ready), wanted: number(have) })}</em>
+          )}
+        </div>
+        <Thing names={["template"]} class={styles.template}>
+          <Stop end="template" class={styles.exit} />
+          <Cubes looks={["wanted"]} />
+          <span data-term="pod-template">{t("Pod template")}</span>
+          <span>
+            {row.images.map((image) => (
+              <code key={image}>{shows.details ? image : nameOf(image)}</code>
+            ))}
+          </span>
+        </Thing>
+      </Board>
+      {app && shows.replicaSets && <ReplicaSets census={census} app={app} showsNames={shows.details} />}
+      {app && shows.controller && <Controller census={census} app={app} />}
+      {app && shows.rollout && <Rollout app={app} />}
+    </>
+  );
+}
+
+const Cubes = ({ looks }: { looks: Look[] }): VNode => (
+  <span class={styles.cubes} aria-hidden="true">
+    {looks.map((look, i) => (
+      <svg key={i} viewBox="0 0 24 24" data-look={look}>
+        {CUBE.map((face) => (
+          <path key={face.d} {...face} />
+        ))}
+        <CubeEdges />
+      </svg>
+    ))}
+  </span>
+);
+
+/** The controller explains the outcome, so its steps stay hidden while a question is open. */
+function Controller({ census: { want, have, isWatched }, app }: { census: Census; app: AppRow }): VNode {
+  const { store, explains } = useView();
+  const decision = latestDecision(store, app, store.readAt);
+  const what = decision && many("{n} pod", "{n} pods", decision.pods.length);
+  // During a rollout, each decision is about one version.
+  const group = activeGroups(app).length > 1 && app.groups.find(({ name }) => name === decision?.replicaset);
+  const outcome = !decision
+    ? have === want
+      ? t("nothing to do")
+      : t("waiting")
+    : decision.verb === "created"
+      ? t("created {what}", { what })
+      : t("deleted {what}", { what });
+  return (
+    <Thing names={["controller"]} class={styles.note} level={!isWatched ? "bad" : explains && decision ? "ok" : ""}>
+      <b data-term="controller">{t("Controller")}</b>{" "}
+      <em>
+        {!isWatched ? (
+          t("stopped")
+        ) : !explains ? (
+          "?"
+        ) : (
+          <>
+            {group && `${shorten(imageTag(group.image))}: `}
+            {decision && !group && `${t("counted {n}", { n: decision.counted })} → `}
+            {outcome}
+          </>
+        )}
+      </em>
+    </Thing>
+  );
+}
+
+function ReplicaSets({ census, app, showsNames }: { census: Census; app: AppRow; showsNames: boolean }): VNode {
+  const groups = app.groups.slice(0, REPLICA_SETS_MAX).toReversed();
+  return (
+    <Thing names={["replicasets"]} class={styles.sets}>
+      <b data-term="replicaset">ReplicaSet</b>
+      {groups.map(({ name, image, wanted }) => {
+        const pods = census.members.filter(({ owner, isCounted }) => isCounted && owner === `ReplicaSet/${name}`);
+        const failure = pods.find(({ state }) => state === "bad")?.status;
+        const count = pods.filter(({ ready }) => ready).length;
+        return (
+          <Thing key={name} object={["ReplicaSet", `${app.ns}/${name}`]} level={failure ? "bad" : ""}>
+            <code data-match={name === app.groups[0].name || undefined}>{shorten(imageTag(image))}</code>{" "}
+            {showsNames && <code>{name.slice(app.name.length + 1)} </code>}
+            <span>
+              {census.members.length
+                ? t("{ready} of {wanted} ready", { ready: count, wanted })
+                : t("wants {n}", { n: number(wanted) })}
+            </span>{" "}
+            {failure && <em>{failure}</em>}
+          </Thing>
+        );
+      })}
+    </Thing>
+  );
+}
+
+function Rollout({ app }: { app: AppRow }): VNode {
+  const steps = rolloutActions(useView().store, app).slice(0, ROLLOUT_STEPS_MAX);
+  return (
+    <Thing names={["rollout"]} class={styles.note}>
+      <b data-term="rollout">{t("Rollout")}</b> {!steps.length && <em>{t("Not started")}</em>}
+      {steps.length > 0 && (
+        <ol class={styles.steps}>
+          {steps.map(({ verb, isNew, pod }) => (
+            <li key={verb + pod} data-match={isNew || undefined}>
+              {verb === "created" ? "+" : "−"} {isNew ? t("new pod") : t("old pod")}
+            </li>
+          ))}
+        </ol>
+      )}
+    </Thing>
+  );
+}

@@ -1,0 +1,172 @@
+// A Deployment's close-up: what it wants and has in the control plane, beside its pods on their floors. It's also the `deployment` figure.
+
+import type { VNode } from "preact";
+import { useMemo } from "preact/hooks";
+import { appColor } from "../../cluster/color.ts";
+import { namesOf } from "../../cluster/inventory.ts";
+import { describePod, nameSuffix } from "../../cluster/status.ts";
+import { healthOf } from "../../state/demand.js";
+import { many, t } from "../../words.js";
+import { Thing } from "../figures/kit/parts.tsx";
+import { colorOf, rateAt } from "../figures/kit/traffic.tsx";
+import { type FigureProps, nameOf, useView } from "../figures/kit/view.ts";
+import { imageTag, isStarting, shorten } from "../stage/model/pods.ts";
+import { DeploymentBoard } from "./deployment-board.tsx";
+import * as model from "./deployment-model.ts";
+import styles from "./deployment.module.css";
+import { Building, Floor, PodCube, Signpost } from "./kit/art.tsx";
+import { Frame } from "./kit/frame.tsx";
+import { Lever } from "./kit/lever.tsx";
+import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
+import { subjectOf } from "./subjects.ts";
+
+export const isCloseUp = true;
+
+const OPTIONS = ["customers", "lever", "loop", "replicasets", "rollout", "stored", "suffixes", "versions"];
+/** More pods than this don't fit on a phone's floor. */
+const FLOOR_PODS_MAX = 3;
+const LEVELS = { unwatched: "bad", lost: "bad", stuck: "bad", short: "warn" } as const;
+
+export default function DeploymentCloseUp({ words }: FigureProps): VNode {
+  const { store, explains } = useView();
+  const { hasDetails } = store;
+  const subject = subjectOf(words);
+  const has = (option: string) => words.includes(option);
+  const [name, ...neighbors] = words.filter((word) => !OPTIONS.includes(word));
+  const key = subject ? subject.key.replace("/", "/Deployment/") : `default/Deployment/${name}`;
+  const census = model.censusOf(store, key, neighbors);
+  const { row, members } = census;
+  const openedWith = useMemo(() => row?.wanted ?? 0, [key, Boolean(row)]);
+  const claim = model.claimOf(census, explains);
+  const storeys = model
+    .storeysOf(namesOf(store).workers, members)
+    .map(({ nodes, pods }) => ({ nodes, stacks: model.stacksOf(pods, FLOOR_PODS_MAX) }));
+  const waiting = members.filter(({ node }) => !node);
+
+  const named = key.replace("/Deployment/", "/");
+  const service = store.table("service")[named] ? named : members.find(({ workload }) => workload === key)?.services[0];
+  const rate = service ? rateAt(store, service) : undefined;
+  const health = healthOf(rate);
+  const stacks = storeys.flatMap((storey) => storey.stacks);
+  const way = ([{ key: pod }]: model.Member[]) => [`${pod} lane`, pod];
+  const roads: Road[] = stacks
+    .filter(([pod]) => pod.isCounted && isStarting(store, pod, explains))
+    .map((stack) => ({ stops: ["template", "alley", ...way(stack)], color: "var(--raft)", isClosed: true }));
+  if (service && rate?.rps) {
+    const color = colorOf(store, service);
+    const served = (stack: model.Member[]) => stack.reduce((sum, pod) => sum + (rate.pods?.[pod.key] ?? 0), 0);
+    const isLost = ([{ ready, state }]: model.Member[]) => ready && state !== "ok" && health.level === "bad";
+    const lost = stacks.filter(isLost);
+    roads.push(
+      { stops: [STREET, "gate"], color, fails: true, rate: lost.length ? 0 : rate.errors },
+      ...stacks
+        .filter((stack) => served(stack) || isLost(stack))
+        .map((stack) => ({
+          stops: [STREET, "gate", ...way(stack)],
+          color,
+          fails: isLost(stack),
+          rate: isLost(stack) ? rate.errors / lost.length : served(stack),
+        })),
+    );
+  }
+
+  const stall = (stack: model.Member[]) => (
+    <Stall key={stack[0].key} stack={stack} census={census} showsSuffix={has("suffixes")} />
+  );
+  return (
+    <Frame
+      claim={model.sentenceOf(claim)}
+      level={LEVELS[claim.key as keyof typeof LEVELS]}
+      part="office"
+      lever={
+        row && (
+          <div class={styles.levers}>
+            <Lever label={t("Replicas")} choices={model.countChoices(row, openedWith)} />
+            <Lever label={t("Image")} choices={model.imageChoices(row)} />
+          </div>
+        )
+      }
+    >
+      <Roads class={styles.scene} roads={roads}>
+        <div class={styles.street}>
+          {service && (
+            <Signpost
+              object={["Service", service]}
+              class={styles.sign}
+              name={nameOf(service)}
+              style={{ "--app": colorOf(store, service) }}
+            />
+          )}
+          <Stop end="gate" class={styles.gate} />
+        </div>
+        {health.level && (subject || has("customers")) && (
+          <Thing object={["Users", ""]} class={styles.outcome} level={health.level as "ok"}>
+            <span>{t("Customers")}</span> <b>{health.brief ?? health.text}</b>
+          </Thing>
+        )}
+        <Building class={styles.building}>
+          {storeys.map(({ nodes, stacks: here }) => (
+            <Floor
+              key={nodes[0]}
+              class={styles.floor}
+              names={nodes}
+              data-node={nodes.length === 1 ? nodes[0] : undefined}
+              isOff={nodes.every((node) => store.table("machine")[node]?.power === "off")}
+              office={nodes.length === 1 ? nodes[0] : many("{n} worker", "{n} workers", nodes.length)}
+            >
+              {here.map(stall)}
+            </Floor>
+          ))}
+        </Building>
+        <Stop end="alley" class={styles.alley} />
+        <Thing names={["control-plane"]} class={styles.tower}>
+          <b data-term="control-plane">{t("Control plane")}</b>
+          <DeploymentBoard
+            census={census}
+            color={appColor(store, { ns: key.split("/")[0], app: census.name, system: row?.system })}
+            shows={{
+              controller: has("loop") || (Boolean(subject) && !hasDetails),
+              replicaSets: has("replicasets") || hasDetails,
+              rollout: has("rollout"),
+              details: hasDetails,
+            }}
+          />
+          {waiting.some(({ unfit }) => unfit) && (
+            <Thing names={["queue"]} class={styles.queue}>
+              <span>{t("Not placed")}</span>
+              {model.stacksOf(waiting, 1).map(stall)}
+            </Thing>
+          )}
+        </Thing>
+      </Roads>
+    </Frame>
+  );
+}
+
+/** A pod's counter has its version, which is gold like the template's while the two match. */
+function Stall(props: { stack: model.Member[]; census: model.Census; showsSuffix: boolean }): VNode {
+  const { store, actions } = useView();
+  const { stack, census, showsSuffix } = props;
+  const [pod] = stack;
+  const isOwn = pod.workload === census.key;
+  const isNew = showsSuffix && pod.isCounted && pod.created > store.table("settings").lab.opened;
+  const version = shorten(imageTag(pod.image));
+  const suffix = stack.length === 1 && nameSuffix(pod.name);
+  const text = !isOwn ? shorten(pod.app) : (showsSuffix && suffix) || version;
+  return (
+    <div class={styles.stall} data-state={pod.state} data-guest={!isOwn || undefined}>
+      <PodCube
+        pod={pod}
+        count={stack.length}
+        aria-label={actions?.actionName?.(pod.key, `${pod.app} ${text}`) ?? `${text}, ${describePod(pod, pod.state)}`}
+      >
+        <code data-match={(isOwn && !showsSuffix && !pod.isOld && pod.image === census.row?.images[0]) || undefined}>
+          {text}
+          {isOwn && store.hasDetails && !showsSuffix && suffix && <span> {suffix}</span>}
+        </code>
+        {isNew && <u>{t("new")}</u>}
+      </PodCube>
+      <Stop end={`${pod.key} lane`} class={styles.lane} />
+    </div>
+  );
+}
