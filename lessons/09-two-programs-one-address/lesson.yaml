@@ -24,6 +24,14 @@ controls:
     kind: button
     run:
       - &call kubectl exec deploy/web -c web -- curl localhost:9000
+  address:
+    kind: button
+    each: '["localhost", "raffle", "10.244.11.2"]'
+    run: ["kubectl exec deploy/web -- curl {item}:9000"]
+  read:
+    kind: button
+    each: '["page", "tickets"]'
+    run: ["kubectl exec deploy/raffle -c {item} -- cat /shared/prize.txt"]
   crash:
     kind: button
     run: [kill-container raffle tickets]
@@ -77,12 +85,14 @@ steps:
 
   - id: by-address
     figures: [pod web raffle calls]
+    controls: [address]
     do:
       terminal: 'kubectl exec deploy/web -- curl 10.244.11.2:9000'
       # Only the web pod has an address on this node.
       prints: 'ticket number \d+, for 10\.244\.12\.\d+'
       slips:
         by-name: 'kubectl exec .*curl .*(tickets|raffle)(:\d+)?/?\s*$'
+        local: 'kubectl exec deploy/web .*curl .*localhost'
         own-address: 'kubectl exec .*curl .*10\.244\.12\.'
         same-pod: 'kubectl exec .*raffle.* -- curl '
     after: {light: [address]}
@@ -90,6 +100,7 @@ steps:
   - id: volume
     start: new
     figures: [pod raffle volumes]
+    controls: [read]
     do:
       terminal: 'kubectl exec deploy/raffle -c tickets -- cat /shared/prize.txt'
       prints: 'wins a bicycle'
@@ -202,12 +213,12 @@ steps:
     rule: {about: crash/after}
 
   - id: your-turn
-    figures: ["pod {app} backup tickets volumes"]
+    figures: ["pod {app} solo images volumes"]
     challenge:
       reveals: '^k(ubectl)? (describe|logs|exec) '
       speed: 4
       hints_done:
-        - 'deployment("{app}").images.size() == 2'
+        - 'deployment("{app}").images.exists(i, i.contains("backup"))'
 
   - id: settings
     optional: true

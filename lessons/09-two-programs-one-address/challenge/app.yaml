@@ -21,6 +21,26 @@ spec:
           volumeMounts:
             - name: files
               mountPath: /data
-# backup:  ghcr.io/shop/backup:1.0
-#          {folder}/today.txt
-# tickets: ghcr.io/shop/tickets:1.0
+        - name: helper
+          image: ghcr.io/shop/tickets:1.0
+          volumeMounts:
+            - name: files
+              mountPath: /tmp
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: solo
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: solo
+  template:
+    metadata:
+      labels:
+        app: solo
+    spec:
+      containers:
+        - name: solo
+          image: ghcr.io/shop/backup:1.0

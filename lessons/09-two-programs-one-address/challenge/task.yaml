@@ -7,8 +7,10 @@ choices:
   app: [orders, reviews, refunds]
   folder: [/inbox, /source, /input]
 setup: [kubectl apply -f app.yaml]
-files: [app.yaml, separate.yaml]
-healthy: ["{app}", tickets]
+files: [app.yaml]
+healthy: ["{app}", solo]
+may_break:
+  replicas solo: Only one tickets container may run.
 checks:
   called:
     points: 1
@@ -19,7 +21,7 @@ checks:
       label: &label >-
         objects("Pod", "app={app}").exists(p, p.spec.containers.all(c, c.image.contains("tickets")))
       apart: >-
-        deployment("{app}").images.size() == 1
+        !deployment("{app}").images.exists(i, i.contains("backup"))
         && objects("Pod").exists(p, p.spec.containers.size() == 1 && p.spec.containers[0].image.contains("backup"))
   shared:
     points: 1
@@ -59,106 +61,44 @@ result:
     c.image.contains("backup") && file(p.metadata.name, "{folder}/today.txt", c.name) != "")).size()
   better: higher
 solution:
-  - |-
-    kubectl apply -f - <<EOF
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata:
-      name: {app}
-    spec:
-      replicas: 2
-      selector:
-        matchLabels:
-          app: {app}
-      template:
-        metadata:
-          labels:
-            app: {app}
-        spec:
-          volumes:
-            - name: files
-              emptyDir: {}
-          containers:
-            - name: {app}
-              image: ghcr.io/shop/{app}:1.0
-              volumeMounts:
-                - name: files
-                  mountPath: /data
-            - name: backup
-              image: ghcr.io/shop/backup:1.0
-              volumeMounts:
-                - name: files
-                  mountPath: {folder}
-    EOF
-  - |-
-    kubectl apply -f - <<EOF
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata:
-      name: tickets
-    spec:
-      replicas: 1
-      selector:
-        matchLabels:
-          app: tickets
-      template:
-        metadata:
-          labels:
-            app: tickets
-        spec:
-          containers:
-            - name: tickets
-              image: ghcr.io/shop/tickets:1.0
-    EOF
+  - &inside "sed -i 's/tickets/backup/' app.yaml"
+  - &path "sed -i 's|/tmp|{folder}|' app.yaml"
+  - &one "sed -i '/name: solo/,$s/replicas: 2/replicas: 1/' app.yaml"
+  - &apart "sed -i '$s/backup/tickets/' app.yaml"
+  - &apply kubectl apply -f app.yaml
 also:
-  - - >-
-        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
-        {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"{folder}"}]}]}}}}'
-    - kubectl create deployment numbers --image=ghcr.io/shop/tickets:1.0
+  - - &patch >-
+      kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
+      {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"{folder}"}]}]}}}}'
+    - kubectl set image deployment/solo solo=ghcr.io/shop/tickets:1.0
+    - kubectl scale deployment solo --replicas=1
 partial:
   a-bare-pod:
-    earns: []
-    do: ["kubectl run tickets --image=ghcr.io/shop/tickets:1.0"]
+    earns: [called, shared]
+    do: [*patch, kubectl delete deployment solo, "kubectl run tickets --image=ghcr.io/shop/tickets:1.0"]
     says: {single: bare}
   two-replicas:
-    earns: []
-    do: ["kubectl create deployment tickets --image=ghcr.io/shop/tickets:1.0 --replicas=2"]
+    earns: [called, shared]
+    do: [*inside, *path, *apart, *apply]
     says: {single: several}
   the-apps-label:
     earns: []
     do: ["kubectl run tickets --image=ghcr.io/shop/tickets:1.0 --labels=app={app}"]
     says: {called: label}
-  a-second-pod:
+  only-the-count:
     earns: []
-    do: ["kubectl create deployment backup --image=ghcr.io/shop/backup:1.0"]
-    says: {called: apart, shared: absent}
-  everything-in-one-pod:
-    earns: [called, shared]
-    do:
-      - >-
-        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
-        {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"{folder}"}]},
-        {"name":"tickets","image":"ghcr.io/shop/tickets:1.0"}]}}}}'
-    says: {single: inside}
+    do: [*one, *apply]
+    says: {called: apart, shared: absent, single: inside}
   no-mount:
     earns: [called]
     do:
+      - *inside
+      - *apply
       - >-
-        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
-        {"name":"helper","image":"ghcr.io/shop/backup:1.0"}]}}}}'
+        kubectl patch deployment {app} --type=json
+        -p '[{"op":"remove","path":"/spec/template/spec/containers/1/volumeMounts"}]'
     says: {shared: unmounted}
   the-apps-path:
-    earns: [called]
-    do:
-      - >-
-        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
-        {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"/data"}]}]}}}}'
+    earns: [called, single]
+    do: [*inside, "sed -i 's|/tmp|/data|' app.yaml", *one, *apart, *apply]
     says: {shared: path}
-  the-apps-path-beside-tickets:
-    earns: [called]
-    do:
-      - >-
-        kubectl patch deployment {app} -p '{"spec":{"template":{"spec":{"containers":[
-        {"name":"helper","image":"ghcr.io/shop/backup:1.0","volumeMounts":[{"name":"files","mountPath":"/data"}]},
-        {"name":"tickets","image":"ghcr.io/shop/tickets:1.0"}]}}}}'
-    says: {shared: path, single: inside}
