@@ -10,6 +10,7 @@ import msgspec
 
 from simulation.lab.genesis import Genesis
 from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
 from simulation.scenarios.catalogue import free_lab_content, with_overlay
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import Runner, first_snapshot
@@ -30,6 +31,8 @@ class Case:
     """The last command lets an election take place, and the frame shows its requests for votes."""
     shown: str | None = None
     """Covers the picture, except for the IDs that this regular expression matches. "all" is the first hint."""
+    close_up: str = ""
+    """A close-up's figure and arguments, which is drawn instead of the stage."""
 
 
 def _deploy(name: str, replicas: int, requests: str = "", namespace: str = "default") -> list[str]:
@@ -125,6 +128,17 @@ SAFE_PAY = {
 }
 UNPROBED_WEB = {
     "containers": [{"name": "web", "image": "shop.local/slow/web:1.5", "readinessProbe": None}]
+}
+TWO_HELPERS = {
+    "containers": [
+        {
+            "name": name,
+            "image": "shop.local/v2/logs:2.0",
+            "volumeMounts": [{"name": "files", "mountPath": "/var/log/app"}],
+        }
+        for name in ("logs", "metrics-exporter")
+    ],
+    "volumes": [{"name": "files", "emptyDir": {}}],
 }
 NO_RETRIES = "kubectl annotate ingress shop nginx.ingress.kubernetes.io/proxy-next-upstream=off"
 LONG_NAME = "customer-notification-preferences-reconciler"
@@ -260,6 +274,27 @@ CASES = {
             "wait 1m",
         ]
     ),
+    "deployment-of-twelve": Case(
+        [
+            *_deploy(LONG_NAME, 12, "cpu=10m"),
+            "wait 1m",
+            f"kubectl set image deployment/{LONG_NAME} nginx=nginx:no-such-tag",
+            "wait 1m",
+        ],
+        close_up=f"deployment of=Deployment:default/{LONG_NAME}",
+    ),
+    "deployment-details": Case(
+        ["kubectl scale deployment web --replicas=14", "power-off worker-3", "wait 20s"],
+        has_details=True,
+        close_up="deployment of=Deployment:default/web",
+    ),
+    "pod-of-three": Case(
+        [*_deploy(LONG_NAME, 1), _patch_pods(LONG_NAME, TWO_HELPERS), "wait 2m"],
+        close_up=f"pod {LONG_NAME} volumes",
+    ),
+    "pod-details": Case(
+        [_patch_pods("pay", TWO_HELPERS), "wait 2m"], has_details=True, close_up="pod pay volumes"
+    ),
     "cut-off": Case(["cut worker-3", "wait 7m"]),
     "evicted-on-same-row": Case(
         [
@@ -315,7 +350,7 @@ def record_case(name: str) -> dict[str, Any]:
     content = with_overlay(content, case.overlay) if case.overlay else content
     runner = Runner(first_snapshot(Genesis(1, case.scenario, content, CREATED_AT)).thaw())
     frames = FrameFolder(runner.lab)
-    frames.subscribe(["problems"])
+    frames.subscribe(TOPICS if case.close_up else ["problems"])
     before = None
     for command in case.commands:
         before = msgspec.to_builtins(frames.snapshot()) if case.is_election else None
@@ -332,4 +367,5 @@ def record_case(name: str) -> dict[str, Any]:
         "selection": case.selection,
         "hasDetails": case.has_details,
         "shown": case.shown,
+        "closeUp": case.close_up,
     }

@@ -1,10 +1,12 @@
 // Shows the labs of tools/gallery/hard_cases.py on the stage.
 
-import { render } from "preact";
+import { render, type VNode } from "preact";
 import { BallotBox, planRound } from "../../core/elections.ts";
 import { exchange } from "../../core/requests.ts";
 import type { RaftMessage, State } from "../../core/rows.ts";
 import { Store } from "../../core/store.ts";
+import { CATALOG } from "../../views/figures/catalog.ts";
+import { Figures } from "../../views/figures/figures.tsx";
 import { MachinesView } from "../../views/machines-view.tsx";
 import { cover } from "../../views/stage/covered/cover.tsx";
 import { idsOf } from "../../views/stage/covered/facts.ts";
@@ -45,12 +47,20 @@ function coverExcept(store: Store, pattern: string): Covered {
   return cover(new Set([...ids, ...facts]), idle);
 }
 
+async function drawCloseUp(store: Store, row: string, isRunning: boolean): Promise<VNode> {
+  const figures = new Figures();
+  figures.loaded = new Map([[row.split(" ")[0], await CATALOG[row.split(" ")[0]]()]]);
+  return figures.draw({ store, now: store.now(), lab: null, actions: null, explains: true, light: [], isRunning }, [
+    row,
+  ]);
+}
+
 /** Draw a case as the free lab or the projector does, and return its element. */
 export async function showCase(
   name: string,
   { width, height, isProjected, isRunning = false }: Screen,
 ): Promise<HTMLElement> {
-  const { at, tables, selection, hasDetails, election, isFlight, shown } = await (
+  const { at, tables, selection, hasDetails, election, isFlight, shown, closeUp } = await (
     await exchange(`/stage/${name}.json`, { timeoutMs: 600_000 })
   ).json();
   const store = new Store("owner");
@@ -58,6 +68,7 @@ export async function showCase(
   else store.show(at, tables);
   store.hasDetails = hasDetails;
   if (selection) store.select(...(selection as [string, string]));
+  const drawing = closeUp && (await drawCloseUp(store, closeUp, isRunning));
   const main = document.getElementById("main")!;
   const controls = isProjected ? null : { select: idle, command: idle };
   render(
@@ -65,19 +76,27 @@ export async function showCase(
       // One covered case turns into the next, as it would after a command.
       key={`${shown ? "covered" : name} ${width}`}
       id="diagram"
-      style={{ width: `${width}px`, height: `${height}px`, overflow: "hidden auto", background: "var(--stage)" }}
+      style={{
+        width: `${width}px`,
+        height: `${height}px`,
+        overflow: "hidden auto",
+        background: "var(--stage)",
+        position: "relative",
+      }}
     >
-      <MachinesView
-        store={store}
-        size={{ width, height }}
-        setup={WHOLE_LAB}
-        explains
-        select={idle}
-        controls={controls}
-        isProjected={isProjected}
-        isRunning={isRunning}
-        {...(shown && { covered: coverExcept(store, shown), watchedRoutes: ["shop.local/pay"] })}
-      />
+      {drawing || (
+        <MachinesView
+          store={store}
+          size={{ width, height }}
+          setup={WHOLE_LAB}
+          explains
+          select={idle}
+          controls={controls}
+          isProjected={isProjected}
+          isRunning={isRunning}
+          {...(shown && { covered: coverExcept(store, shown), watchedRoutes: ["shop.local/pay"] })}
+        />
+      )}
     </div>,
     main,
   );
@@ -88,6 +107,7 @@ export async function showCase(
     const [[newest]] = Object.entries(store.table("pod")).sort(([, a], [, b]) => b.created - a.created);
     store.beat = { kind: "flight", pods: [newest], id: 1, ms: BEAT_MS };
   }
-  await new Promise(requestAnimationFrame);
+  // A close-up measures its room, and then fits its drawing to that.
+  for (let frame = 0; frame < (closeUp ? 4 : 1); frame++) await new Promise(requestAnimationFrame);
   return document.getElementById("diagram")!;
 }
