@@ -79,6 +79,8 @@ def test_a_revision_is_printed_with_its_whole_template():
         "    Image:\tshop.local/web:1.4\n"
         "    Port:\t8080/TCP\n"
         "    Host Port:\t0/TCP\n"
+        "    Limits:\n"
+        "      cpu:\t520m\n"
         "    Requests:\n"
         "      cpu:\t400m\n"
         "      memory:\t256Mi\n"

@@ -99,7 +99,7 @@ def test_a_dial_reads_back_as_it_was_set_and_loses_no_comment_or_field(style, se
     for app in file.of_kind("Deployment"):
         [container] = app["spec"]["template"]["spec"]["containers"]
         assert container["env"] == [{"name": "A", "value": "#1"}]
-        assert container["resources"] == {"requests": {"cpu": "400m"}}
+        assert container["resources"] == {"requests": {"cpu": "400m"}, "limits": {"cpu": "520m"}}
 
 
 @settings(max_examples=150)

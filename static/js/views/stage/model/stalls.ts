@@ -45,7 +45,7 @@ export function stallMaker(view: View): (key: string, pod: PodRow) => Stall {
       shutter: !door || !pod.runs ? undefined : !door.is_open ? "down" : door.is_closing ? "closing" : undefined,
       isMissed: Boolean(door?.missed_by.length),
       load: overloaded.includes(key) ? "overloaded" : isBusy ? "busy" : rate ? "serving" : "idle",
-      // The capacity limits each route separately, so several routes together can exceed it.
+      // A neighbor can take CPU from a pod just before its rate is updated.
       rates: door && rate && rate <= door.capacity ? [rate / 1000, door.capacity / 1000] : undefined,
       protections: has(view, "protections")
         ? entriesOf(store, key)
