@@ -168,7 +168,8 @@ def test_a_backend_gets_its_own_advice_and_warnings_in_one_round(run):
 
 
 def test_each_cause_keeps_its_own_sentence(run):
-    table = run(behind_nginx(1), "zone", "drain", "traffic", load="20/s http://203.0.113.100/")
+    objects = behind_nginx(1, resources={"limits": {"cpu": "130m"}})
+    table = run(objects, "zone", "drain", "traffic", load="20/s http://203.0.113.100/")
     found = {each["cause"]["key"]: each["failures"] for each in changes(table, "front")}
     assert (found["no-autoscaler"], found["drain-only-pod"]) == (["traffic"], ["drain"])
     assert [each["key"] for each in changes(table)[0]["causes"]] == ["only-pod", "drain-only-pod"]

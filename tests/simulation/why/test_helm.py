@@ -6,7 +6,7 @@ from tests.narration.stories import JournaledLab
 
 INSTALL = "helm install shop clusterlab/shop --set replicaCount=6; wait 30"
 UPGRADE = "helm upgrade shop clusterlab/shop"
-RUSH = "load 100/s http://helm.shop.local/; wait 20"
+RUSH = "load 500/s http://helm.shop.local/; wait 20"
 LOST = (
     "`helm upgrade` left out `replicaCount`, so it went from `6` back to the chart’s default, `1`."
 )

@@ -41,6 +41,7 @@ IMAGES = [
 def deploy(name, replicas=1):
     return [
         f"kubectl create deployment {name} --image=school/{name} --replicas={replicas}",
+        f"kubectl set resources deployment {name} --limits=cpu=130m",
         f"kubectl expose deployment {name} --port=80",
     ]
 
@@ -134,7 +135,6 @@ def test_a_blocked_dns_lookup_times_out_instead_of_finding_no_host(lab):
 
 
 def test_an_overloaded_backend_fails_the_calls_that_it_has_no_capacity_for(lab):
-    play(lab, ["kubectl set resources deployment middle --limits=cpu=130m", 30])
     play(lab, [{"do": "load", "route": ROUTE, "rps": 52}, 1])
     assert sum(link.rates.failed["overloaded"] for link in links(lab, "front", "middle")) == 26_000
     assert rates(lab).failed == {"app-error": 26_000}
