@@ -4,50 +4,15 @@ Lessons, days and tasks count on a shop's pod being full at 130% of its request.
 engine 16 don't say so, and would use their nodes' spare CPU instead.
 """
 
-from contextlib import suppress
-
 from msgspec.structs import replace
 
-from simulation.formats import quantities
-from simulation.formats.yaml_editor import edit_documents, read_documents
-from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.registry.dispatch import commit
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment, ReplicaSet
-from simulation.kube.rules.shop_limit import limit_for, with_limit
+from simulation.kube.rules.shop_limit import with_limit
 from simulation.kube.store.writes import Write
 from simulation.kube.world import World
-from simulation.lab.pieces.manifests import POD, Manifests, set_value, value_at
-
-
-def limit_manifests(text: str) -> str:
-    """Return some manifests with a CPU limit on the shop's Deployments. Invalid YAML stays as it is."""
-    with suppress(LoadError, RecursionError):
-        file, is_changed = Manifests(read_documents(text)), False
-        for _, app in file.locate():
-            containers = value_at(app, (*POD, "containers"))
-            if app.get("kind") == "Deployment" and isinstance(containers, list):
-                for each in containers:
-                    is_changed |= _limit_manifest(each)
-        return edit_documents(text, file.documents) if is_changed else text
-    return text
-
-
-def _limit_manifest(container: object) -> bool:
-    request = value_at(container, ("resources", "requests", "cpu"))
-    limits = value_at(container, ("resources", "limits")) or {}
-    if not isinstance(limits, dict) or "cpu" in limits:
-        return False
-    try:
-        limit = limit_for(
-            str(value_at(container, ("image",))), quantities.milli_value(str(request))
-        )
-    except ValueError:
-        return False
-    if limit:
-        set_value(container, ("resources", "limits", "cpu"), f"{limit}m")
-    return bool(limit)
 
 
 def limit_running_shop(world: World, reason: Reason) -> None:

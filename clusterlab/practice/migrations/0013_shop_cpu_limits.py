@@ -8,7 +8,7 @@ from typing import Any
 from django.db import migrations
 
 from simulation.kube.rules.shop_limit import SHOP_IMAGE
-from simulation.lab.shop_limits import limit_manifests
+from simulation.lab.pieces.stored_limits import limit_manifests
 
 SHOP_FILE = "shop.yaml"
 HAS_LIMIT = "has(c.resources.limits) && has(c.resources.limits.cpu)"

@@ -12,7 +12,7 @@ from clusterlab.content.tasks.schema import Task
 from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.content.week import registry as week
 from clusterlab.practice.models import PRACTICE, Attempt, AttemptTask
-from simulation.lab.shop_limits import limit_manifests
+from simulation.lab.pieces.stored_limits import limit_manifests
 from tests.support.server.migrations import migrate_again
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from simulation.kube.objects.pod import Pod
 from simulation.lab.lab import Lab
-from simulation.lab.shop_limits import limit_manifests
+from simulation.lab.pieces.stored_limits import limit_manifests
 from tests.support.engine.problem_cases import play
 from tests.support.engine.terminals import a_lab
 
