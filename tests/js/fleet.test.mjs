@@ -37,7 +37,7 @@ test("arrows lead to every worker, from one zone into the next", () => {
 
 /** A lab of `count` workers, with overrides for some of them. */
 function lab(count, overrides = {}, more = {}) {
-  const tables = { machine: {}, node: {}, tile: {}, lost: {}, census: { pods: { r: count * 3 } }, ...more };
+  const tables = { machine: {}, node: {}, tile: {}, lost: {}, census: { pods: { r: count * 3 } }, settings: { lab: { opened: 0 } }, ...more };
   for (let i = 1; i <= count; i += 1) {
     const name = `worker-${i}`;
     tables.machine[name] = { role: "worker", zone: "abc"[i % 3], power: "on", cut: false, ...overrides[name]?.machine };
