@@ -79,7 +79,7 @@ def image_tables(
             image_ids = [i.id[:SHORT_ID_LENGTH] for i in store.images.values() if layer in i.layers]
             tables["layer"][f"{name}/{layer.id[:SHORT_ID_LENGTH]}"] = {
                 "server": name,
-                **_layer_row(layer),
+                **layer_row(layer),
                 "images": image_ids,
             }
         for kind, work in store.operations.items():
@@ -213,7 +213,8 @@ def familiar_name(name: str) -> str:
     return name.removeprefix("docker.io/").removeprefix("library/")
 
 
-def _layer_row(layer: Layer) -> Row:
+def layer_row(layer: Layer) -> Row:
+    """Return a layer as the page draws it."""
     return {
         "id": layer.id[:SHORT_ID_LENGTH],
         "label": layer.label,
@@ -223,7 +224,7 @@ def _layer_row(layer: Layer) -> Row:
 
 
 def _registry_row(name: str, image: Image) -> Row:
-    layers = [_layer_row(layer) for layer in image.layers]
+    layers = [layer_row(layer) for layer in image.layers]
     return {"name": familiar_name(name), "id": image.id[:SHORT_ID_LENGTH], "layers": layers}
 
 
@@ -235,7 +236,7 @@ def _operation_row(work: ImageOperation) -> Row:
         "done": work.is_done,
         "failed": work.has_failed,
         "layers": [
-            {**_layer_row(each.layer), "state": each.state, "line": each.line}
+            {**layer_row(each.layer), "state": each.state, "line": each.line}
             for each in work.layers
         ],
     }

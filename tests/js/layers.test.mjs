@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { shownLayers, strata } from "../../static/js/state/layers.js";
-import { cargoOf, layersByLine } from "../../static/js/views/figures/layers-model.ts";
+import { cargoOf, layersByLine } from "../../static/js/views/close-ups/image-model.ts";
 
 const layer = (id, size = 1, base = "") => ({ id, label: id, size, base });
 

@@ -57,6 +57,8 @@ type Amounts = Record<"used" | "request" | "limit", number> | number;
 
 export interface SubjectRows {
   layer: Layer;
+  /** By the name that pods give an image. */
+  pulled: { layers: Layer[]; lines: { text: string; layer: string }[]; nodes: string[] };
   registry: { name: string; layers: Layer[] };
   work: { since: number; done: boolean; layers: (Layer & { state: string })[] };
   file: { text: string; lines?: { text: string; layer: string }[] };

@@ -47,7 +47,12 @@ export function ObjectCard({ desk, card }: { desk: Desk; card: OpenCard }): VNod
   }, [readings]);
   useUpdates(desk, card);
   const select = (kind: string | null, key = "") => desk.select(kind ? { kind, key } : null);
-  const options = { store: desk.lab.store, actions: { ...desk.session.actions, select }, explains: false };
+  const options = {
+    hidesCloseUps: true,
+    store: desk.lab.store,
+    actions: { ...desk.session.actions, select },
+    explains: false,
+  };
   const main = readings[content.lines[0]];
   const failure = object.kind !== "Users" && main?.hasFailed && main.output;
   const owner = object.kind === "Pod" && main && workloadOf(main.output);

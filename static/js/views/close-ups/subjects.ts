@@ -7,8 +7,9 @@ import type { Tables } from "../../core/rows.ts";
 const FIGURES: Record<string, (store: Tables, key: string) => string | false | undefined> = {
   Container: () => "layers",
   Deployment: () => "deployment",
-
+  Image: () => "layers",
   Machine: () => "servers systems",
+  Node: (store, key) => store.table("machine")[key]?.role === "worker" && "servers systems",
   Pod: () => "pod",
 };
 

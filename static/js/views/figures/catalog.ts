@@ -12,7 +12,7 @@ export interface Figure {
 
 export const CATALOG: Record<string, () => Promise<Figure>> = {
   browser: () => import("./browser.tsx"),
-  "close-up": () => import("./close-up.tsx"),
+  "close-up": () => import("../close-ups/machine.tsx"),
   config: () => import("./config.tsx"),
   "control-loop": () => import("./control-loop.tsx"),
   deployment: () => import("../close-ups/deployment.tsx"),
@@ -21,7 +21,7 @@ export const CATALOG: Record<string, () => Promise<Figure>> = {
   gateway: () => import("./gateway.tsx"),
   ingress: () => import("./ingress.tsx"),
   job: () => import("./job.tsx"),
-  layers: () => import("./layers.tsx"),
+  layers: () => import("../close-ups/image.tsx"),
   manifest: () => import("./manifest.tsx"),
   migration: () => import("./migration.tsx"),
   permissions: () => import("./permissions.tsx"),
@@ -36,7 +36,7 @@ export const CATALOG: Record<string, () => Promise<Figure>> = {
   scaling: () => import("./scaling.tsx"),
   secret: () => import("./secret.tsx"),
   security: () => import("./security.tsx"),
-  servers: () => import("./servers.tsx"),
+  servers: () => import("../close-ups/machine.tsx"),
   service: () => import("./service.tsx"),
   shutdown: () => import("./shutdown.tsx"),
   startup: () => import("./startup.tsx"),

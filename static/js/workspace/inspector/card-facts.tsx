@@ -6,6 +6,7 @@ import type { PodRow } from "../../core/rows.ts";
 import { t } from "../../words.js";
 import { Buttons, PanelButton } from "./buttons.tsx";
 import { Fact, Facts, Omitted } from "./parts.tsx";
+import { useInspector } from "./context.ts";
 import styles from "./parts.module.css";
 
 /** These are offered along with the ports that the pods declare, so the right one doesn't stand out. */
@@ -71,7 +72,9 @@ function CardFact({ name, term, value, choices }: ShownFact): VNode {
     <>
       <Fact name={name} term={term}>
         <div class={styles.value}>
-          <div>{Array.isArray(value) ? <Values values={value} /> : value}</div>
+          <div>
+            {!Array.isArray(value) ? value : term === "image" ? <Images names={value} /> : <Values values={value} />}
+          </div>
           {choices && (
             <PanelButton
               changesLab
@@ -99,6 +102,21 @@ const Values = ({ values }: { values: string[] }): VNode => (
     <Omitted count={values.length - VALUES_MAX} />
   </>
 );
+
+/** Each name opens its image's close-up, where the picture can show one. */
+function Images({ names }: { names: string[] }): VNode {
+  const { store, hidesCloseUps } = useInspector();
+  if (hidesCloseUps) return <Values values={names} />;
+  return (
+    <>
+      {names.slice(0, VALUES_MAX).map((key) => (
+        <button key={key} type="button" class="link" onClick={() => store.openCloseUp({ kind: "Image", key })}>
+          <code>{key}</code>
+        </button>
+      ))}
+    </>
+  );
+}
 
 /** Say whether a node takes new pods. A cordon adds a taint too, so it comes first. */
 export function describeAdmission(isCordoned: boolean, taints: string[]): string {

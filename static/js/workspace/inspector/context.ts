@@ -19,6 +19,8 @@ export interface InspectorOptions {
   explains: boolean;
   /** The terms that a lesson's learner knows. Actions that need other terms are folded away. */
   taught?: string[] | null;
+  /** A picture that only shows what commands have found has no close-ups. */
+  hidesCloseUps?: boolean;
   /** A page's own controls, below the panel's actions. */
   extra?: ComponentChildren;
 }

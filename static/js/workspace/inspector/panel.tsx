@@ -45,6 +45,7 @@ export function Panel({
     store,
     actions: { select },
     extra,
+    hidesCloseUps,
   } = useInspector();
   return (
     <section class={styles.panel} aria-label={t("Inspector: {name}", { name: [subtitle, title].join(" ").trim() })}>
@@ -63,8 +64,8 @@ export function Panel({
         {progress}
         {cause}
       </div>
-      {closeUpOf(store, store.selection) && (
-        <Button look="filled" data-zoom onClick={() => store.openCloseUp(store.selection)}>
+      {!hidesCloseUps && closeUpOf(store, store.selection) && (
+        <Button look="filled" isLarge data-zoom onClick={() => store.openCloseUp(store.selection)}>
           {t("Look inside")}
         </Button>
       )}

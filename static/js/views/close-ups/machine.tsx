@@ -1,0 +1,225 @@
+// A machine's close-up: virtual machines each carry an operating system, and containers stand on the machine's own.
+
+import type { ComponentChildren, VNode } from "preact";
+import { between, span, t } from "../../words.js";
+import { Glyph } from "../figures/kit/glyph.tsx";
+import { Thing } from "../figures/kit/parts.tsx";
+import { type FigureProps, percent, useView } from "../figures/kit/view.ts";
+import { amount } from "../stage/model/amounts.ts";
+import { sum } from "../stage/model/scene.ts";
+import { ratesByService } from "../stage/model/traffic.ts";
+import { Power } from "../stage/parts.tsx";
+import { Cube } from "./kit/art.tsx";
+import { Frame } from "./kit/frame.tsx";
+import { Lever } from "./kit/lever.tsx";
+import { Roads, STREET } from "./kit/roads.tsx";
+import { Libraries } from "./libraries.tsx";
+import { claimOf, groupAlike, type Machine, machineOf, type Tenant } from "./machine-model.ts";
+import styles from "./machine.module.css";
+import { subjectOf } from "./subjects.ts";
+
+export const isCloseUp = true;
+
+/** With more than this many on a machine, those that look alike share one name. */
+const NAMED_MAX = 5;
+const SAMPLE_IMAGE = "shop.local/catalog";
+
+export default function MachineCloseUp({ words }: FigureProps): VNode {
+  const { store } = useView();
+  const opened = subjectOf(words)?.key;
+  const servers = Object.keys(store.table("server"));
+  const workers = Object.keys(store.table("machine")).filter((name) => store.table("machine")[name].role === "worker");
+  const all = (servers.length ? servers : workers).sort();
+  const chosen = opened ? [store.table("vm")[opened]?.host ?? opened] : all.filter((name) => words.includes(name));
+  const machines = (chosen.length ? chosen : all).map((name) => machineOf(store, name));
+  const tenants = machines.flatMap(({ vms, sharers }) => [...vms, ...sharers]);
+  const isAboutLibraries = words.includes("libraries");
+  const claim = claimOf(machines);
+  const rates = Object.values(ratesByService(store));
+  const roads = tenants.flatMap(({ object: [, key], color, status }) => {
+    const rate = sum(rates.map(({ pods }) => pods[key] ?? 0));
+    return opened && rate && status === "ok" ? { stops: [STREET, `door ${key}`], color, rate } : [];
+  });
+  const { name, kind, isOff } = machines[0];
+  return (
+    <Frame
+      claim={isAboutLibraries ? librariesClaim(tenants) : claim.text}
+      level={claim.key === "off" ? "bad" : ""}
+      part="floor"
+      lever={
+        kind === "Machine" && !isOff ? (
+          <Lever
+            label={t("Run an app in")}
+            isMomentary
+            choices={[
+              { label: t("A container"), line: `docker -c ${name} run -d ${SAMPLE_IMAGE}` },
+              { label: t("A VM"), line: `add-vm ${name} ${SAMPLE_IMAGE}` },
+            ]}
+          />
+        ) : (
+          <Lever
+            label={t("Power")}
+            choices={[
+              { label: t("On"), line: `power-on ${name}`, isOn: store.table("machine")[name]?.power !== "off" },
+              { label: t("Off"), line: `power-off ${name}`, isOn: store.table("machine")[name]?.power === "off" },
+            ]}
+          />
+        )
+      }
+    >
+      <Roads roads={roads} class={styles.street}>
+        {machines.map((machine) => (
+          <House key={machine.name} machine={machine} hasStreet={Boolean(opened)}>
+            {isAboutLibraries ? (
+              <Libraries containers={machine.sharers} />
+            ) : (
+              <Systems machine={machine} words={words} isAlone={machines.length === 1} />
+            )}
+          </House>
+        ))}
+      </Roads>
+    </Frame>
+  );
+}
+
+function librariesClaim(tenants: Tenant[]): string {
+  const libraries = tenants.flatMap(({ libraries = [] }) => libraries);
+  return libraries.some(({ is_shared: isShared }) => !isShared)
+    ? t("Each container brings its own libraries.")
+    : t("Apps on one server share its libraries.");
+}
+
+function House(props: { machine: Machine; hasStreet: boolean; children: ComponentChildren }): VNode {
+  const { store, explains, actions } = useView();
+  const { name, kind, isOff } = props.machine;
+  return (
+    <Thing
+      names={[name]}
+      role="group"
+      aria-label={name}
+      class={styles.house}
+      data-node={name}
+      data-off={isOff || undefined}
+      data-street={props.hasStreet || undefined}
+    >
+      <header>
+        <Power view={{ store, explains, setup: { layers: [] }, powerButton: actions?.powerButton }} name={name} />
+        <Thing object={[kind, name]} names={[]}>
+          <b>{name}</b>
+        </Thing>
+      </header>
+      {props.children}
+    </Thing>
+  );
+}
+
+function Systems({ machine, words, isAlone }: FigureProps & { machine: Machine; isAlone: boolean }): VNode {
+  const { store } = useView();
+  const { vms, sharers, kernel, kind } = machine;
+  const namesKernel = words.includes("kernel");
+  const count = vms.length + sharers.length;
+  const isCrowded = count > (isAlone ? NAMED_MAX : NAMED_MAX - 2);
+  const groups = isCrowded ? groupAlike(sharers) : sharers.map((each) => [each]);
+  return (
+    <>
+      <div class={styles.wall} style={{ "--count": Math.max(1, 1.6 * vms.length + sharers.length) }}>
+        {vms.map((vm) => (
+          <Vm key={vm.name} vm={vm} system={namesKernel ? t("kernel") : t("OS")} />
+        ))}
+        {groups.map((group) => (
+          <Stall
+            key={group[0].object[1]}
+            group={group}
+            kind={kind}
+            hasKind={count <= 2 || (!isCrowded && vms.length > 0)}
+          />
+        ))}
+      </div>
+      <Thing names={["system"]} class={styles.system}>
+        <Glyph name="gear" /> <b>{namesKernel ? t("kernel") : t("Operating system")}</b>{" "}
+        {(namesKernel || store.hasDetails) && sharers.length > 0 && <code>{kernel}</code>}
+      </Thing>
+      {!namesKernel && <Memory machine={machine} />}
+    </>
+  );
+}
+
+function Vm({
+  vm: { object, name, app, color, status, problem, label },
+  system,
+}: {
+  vm: Tenant;
+  system: string;
+}): VNode {
+  const view = useView();
+  const { since, ready_at: readyAt } = view.store.table("machine")[name];
+  const elapsed = readyAt ? between(since, view.now) : 0;
+  return (
+    <Thing object={object} names={[name, `pod/${app}`]} label={label} class={styles.vm} data-phase={status}>
+      <small>{name}</small>
+      <Cube status={status} color={color} end={`door ${name}`}>
+        <b>{app}</b>
+      </Cube>
+      <span class={styles.system} style={{ "--booted": readyAt ? percent(elapsed / (readyAt - since)) : undefined }}>
+        <Glyph name="gear" /> <b>{system}</b> {readyAt ? span(elapsed) : problem}
+      </span>
+    </Thing>
+  );
+}
+
+/** Containers or pods of one app, above its name. */
+function Stall({ group, kind, hasKind }: { group: Tenant[]; kind: Machine["kind"]; hasKind: boolean }): VNode {
+  const { store } = useView();
+  const [{ name, app, problem, color, object }] = group;
+  const pod = kind === "Node" && (hasKind || store.hasDetails) && group.length === 1 && store.table("pod")[object[1]];
+  return (
+    <div class={styles.stall} style={{ "--app": color, "--members": group.length }}>
+      {problem ? (
+        <small data-level="warn">{problem}</small>
+      ) : (
+        hasKind && <small>{kind === "Node" ? t("Pod") : t("container")}</small>
+      )}
+      <div>
+        {group.map(({ object, status, label }) => (
+          <Cube
+            key={object[1]}
+            object={object}
+            status={status}
+            color={color}
+            aria-label={label}
+            title={label}
+            data-phase={status}
+          />
+        ))}
+      </div>
+      <b>{group.length > 1 ? `${app} ×${group.length}` : name}</b>
+      {pod && <code>{pod.ip}</code>}
+      {group.map(({ object: [, key] }) => (
+        <i key={key} data-end={`door ${key}`} />
+      ))}
+    </div>
+  );
+}
+
+/** Every operating system is gray, so the bar shows what they cost. */
+function Memory({ machine: { vms, sharers, memory, kind } }: { machine: Machine }): VNode {
+  const parts = [
+    { size: memory.system, color: "" },
+    ...[...vms, ...sharers].flatMap(({ guest = 0, memory: size, color }) => [
+      { size: guest, color: "" },
+      { size, color },
+    ]),
+  ].filter(({ size }) => size > 0);
+  const free = amount("memory", Math.max(0, memory.all - sum(parts.map(({ size }) => size))));
+  return (
+    <div class={styles.memory}>
+      <span>{t("Memory")}</span>
+      <div aria-hidden="true">
+        {parts.map(({ size, color }, i) => (
+          <i key={i} style={{ width: percent(size / memory.all), background: color || undefined }} />
+        ))}
+      </div>
+      <b>{kind === "Node" ? t("{free} unreserved", { free }) : t("{free} free", { free })}</b>
+    </div>
+  );
+}
