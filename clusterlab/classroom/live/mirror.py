@@ -51,6 +51,7 @@ class Report(msgspec.Struct):
     overlay: Overlay | UnsetType | None = UNSET
     selection: Target | UnsetType | None = UNSET
     highlight: Target | UnsetType | None = UNSET
+    close_up: Target | UnsetType | None = UNSET
     why: Annotated[str, msgspec.Meta(pattern=r"^(selection|[0-9]{0,15})\Z")] | UnsetType = UNSET
     details: bool | UnsetType = UNSET
     hides_forecasts: bool | UnsetType = UNSET
@@ -85,7 +86,7 @@ def update(room_id: str, visitor: permissions.Visitor, role: str, fields: dict[s
     for kind, step in mirror_store.change(room_id, lambda mirror: _apply(report, mirror)):
         recording.record(room, kind, **step)
     shown = report.view, report.overlay, report.selection, report.highlight, report.panel
-    if room.poster and (any(shown) or report.past or report.why):
+    if room.poster and (any(shown) or report.close_up or report.past or report.why):
         # The instructor has started to show something, and the join code would cover it.
         Classroom.objects.filter(id=room_id).update(poster=False)
 
@@ -104,7 +105,8 @@ def _parse(fields: dict[str, Any]) -> Report:
         report = msgspec.convert(fields, Report)
     except msgspec.ValidationError:
         raise Refused("message-malformed") from None
-    targets = [each for each in (report.selection, report.highlight) if isinstance(each, Target)]
+    named = report.selection, report.highlight, report.close_up
+    targets = [each for each in named if isinstance(each, Target)]
     browser = report.browser
     if (
         any(len(each.kind + each.key) > limits.MIRROR_LABEL_CHARACTERS_MAX for each in targets)

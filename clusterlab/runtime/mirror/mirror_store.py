@@ -73,6 +73,7 @@ class Mirror(msgspec.Struct):
     overlay: Overlay | None = None
     selection: Target | None = None
     highlight: Target | None = None
+    close_up: Target | None = None
     why: str = ""
     """What the instructor asked "Why?" about: "selection", or the ID of a story entry."""
     details: bool = False

@@ -21,6 +21,7 @@ export const EMPTY_MIRROR: Mirror = {
   overlay: null,
   selection: null,
   highlight: null,
+  close_up: null,
   why: "",
   hides_forecasts: false,
   details: false,

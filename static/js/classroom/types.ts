@@ -231,6 +231,7 @@ export interface Mirror {
   overlay: Overlay | null;
   selection: Selection | null;
   highlight: Selection | null;
+  close_up: Selection | null;
   why: string;
   hides_forecasts: boolean;
   details: boolean;

@@ -244,7 +244,7 @@ export class Lab {
     this.#position = null;
     this.store.commands.all = new Map();
     this.store.past.leave();
-    this.store.select(null);
+    this.store.openCloseUp(null);
     this.#socket = this.#connect();
   }
 

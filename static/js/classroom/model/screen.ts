@@ -7,11 +7,19 @@ import { hasText } from "./text.ts";
 
 const ALL_COLUMNS = ["sources", "services", "uses"];
 /** The mirror while the instructor shows nothing in particular. */
-export const NOTHING_SHOWN = { overlay: null, panel: "", selection: null, highlight: null, past: null, why: "" };
+export const NOTHING_SHOWN = {
+  overlay: null,
+  panel: "",
+  selection: null,
+  highlight: null,
+  close_up: null,
+  past: null,
+  why: "",
+};
 
 /** Return whether the instructor is showing the class something in the shared lab. */
-export const isShowingLab = ({ overlay, panel, selection, highlight, past, why }: Mirror): boolean =>
-  Boolean(overlay || panel || selection || highlight || why) || typeof past === "number";
+export const isShowingLab = ({ overlay, panel, selection, highlight, close_up, past, why }: Mirror): boolean =>
+  Boolean(overlay || panel || selection || highlight || close_up || why) || typeof past === "number";
 
 export type Topic = "lobby" | "stop" | "question" | "text" | "task" | "lab";
 
@@ -40,6 +48,7 @@ export interface Screen {
   picture: ClassState["picture"] & { isWholeLab: boolean };
   selection: Selection | null;
   highlight: Selection | null;
+  closeUp?: Selection | null;
   panel: Panel | null;
   overlay?: Overlay;
   past?: number | null;
@@ -64,6 +73,7 @@ export function screenOf(state: ClassState, mirror: Mirror, cueCommand: Command 
   return {
     picture: view ? { ...picture, view, figures: [], rows: [], columns: ALL_COLUMNS, isWholeLab: true } : picture,
     selection,
+    closeUp: mirror.close_up,
     past,
     why: !why || isVoting(state.question) ? null : why === "selection" ? selection : { entry: Number(why) },
     hidesForecasts: mirror.hides_forecasts,

@@ -75,14 +75,19 @@ export function Diagram({ lab, screen, isProjected, hasCard = false }: Props): V
       picture.isWholeLab &&
       width < ALL_COLUMNS_WIDTH_MIN &&
       !IN_OUTER_COLUMNS.includes(target?.kind ?? "");
-    views.draw(lab, isSlim ? { ...picture, columns: picture.columns.filter((each) => each === "services") } : picture, {
-      id: "scene",
-      isProjected,
-      isRunning: isMoving,
-      pointedAt,
-      hidesForecasts,
-      ...(picture.isWholeLab && { setup: screen.selection?.kind === "Cluster" ? OPEN_PLANE : WHOLE_LAB }),
-    });
+    const columns = isSlim ? picture.columns.filter((each) => each === "services") : picture.columns;
+    views.draw(
+      lab,
+      { ...picture, columns, isFollowing: true },
+      {
+        id: "scene",
+        isProjected,
+        isRunning: isMoving,
+        pointedAt,
+        hidesForecasts,
+        ...(picture.isWholeLab && { setup: screen.selection?.kind === "Cluster" ? OPEN_PLANE : WHOLE_LAB }),
+      },
+    );
     if (target) views.viewport.settle().then(() => measure.current());
     measure.current();
   });

@@ -32,7 +32,7 @@ export function Picture({
       mirror: { details },
     },
   } = viewer;
-  const { overlay, selection, past = null } = screen;
+  const { overlay, selection, closeUp = null, past = null } = screen;
 
   useLayoutEffect(() => {
     if (!store || past === null) return store?.past.leave();
@@ -45,9 +45,10 @@ export function Picture({
   useLayoutEffect(() => {
     if (!store) return;
     store.hasDetails = details;
+    store.closeUp = closeUp;
     // Selecting the control plane opens its votes. Opening a large lab's worker takes queries, so students' screens skip that.
     if (isProjected || !isMany(store)) store.selection = selection;
-  }, [store, selection, details]);
+  }, [store, selection, closeUp, details]);
 
   return (
     <section

@@ -88,6 +88,14 @@ export class SharedLab {
       (selection) => (!selection || selection !== this.room.mirror.selection) && this.explain(""),
     );
     onChange(
+      () => store.closeUp,
+      (closeUp) => {
+        if (closeUp === this.room.mirror.close_up) return;
+        if (closeUp) this.#reporter.closed(...PANELS);
+        this.report({ close_up: closeUp });
+      },
+    );
+    onChange(
       () => session.why,
       (why) => this.explain(!why ? "" : "entry" in why ? String(why.entry) : "selection"),
     );
@@ -155,6 +163,7 @@ export class SharedLab {
         if (view !== known.view) session.view = view;
         if (mirror.overlay !== known.mirror.overlay)
           session.overlay = mirror.overlay?.name === "test" ? null : mirror.overlay;
+        if (mirror.close_up !== known.mirror.close_up) store.closeUp = mirror.close_up;
         if (mirror.panel !== known.mirror.panel) this.#reporter.panel = mirror.panel;
         known = { mirror, view };
       });

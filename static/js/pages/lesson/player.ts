@@ -255,7 +255,7 @@ export class Player implements LessonContext {
     this.progress.begin();
     this.savedUnchanged = this.isGivingUp = false;
     this.hint = state.solved || state.stop ? 0 : hintsSeen(run);
-    this.lab.store.selection = null;
+    this.lab.store.selection = this.lab.store.closeUp = null;
     const replayed = state.wrong ? state.marks[run.phase.replay ?? ""] : undefined;
     timeActions(this.lab).look(replayed === undefined ? null : replayed + REPLAY_DELAY_MS);
     this.#dueMoment = explainedMoment(state);

@@ -242,7 +242,7 @@ export class LabSession {
 
   #showView(view: View): void {
     this.view = view;
-    this.overlay = null;
+    this.overlay = this.lab.store.closeUp = null;
     storage.setItem(`clusterlab.view.${this.id}`, view);
     this.onView(view);
   }

@@ -115,7 +115,7 @@ export class Trial extends FrameCursor {
     batch(() => {
       actions.view("nodes");
       tools.show("");
-      lab.store.select(null);
+      lab.store.openCloseUp(null);
       this.seek(prefersReducedMotion() ? this.lastIndex : 0, true);
     });
     const stop = effect(() => {

@@ -45,7 +45,7 @@ export class Why extends FrameCursor implements Narrator {
     const { store } = session.lab;
     batch(() => {
       session.actions.view("nodes");
-      store.select(null);
+      store.openCloseUp(null);
       if (phone.matches) session.tools.show("");
       this.loop.why = this;
       this.seek(0);
