@@ -34,7 +34,9 @@ export function Scaler({ store, actions, row, hasCount = true, where = "" }: Pro
   const place = `scale ${where} ${row.ns}/${row.kind}/${row.name}`;
   const target = requestedReplicas(store, row);
   const count = hasCount ? <Count store={store} row={row} target={target} /> : null;
-  const news = store.askedAt(place)?.state === "applied" && target === row.wanted ? describeScaled(store, row) : "";
+  // While the lab runs, the caption reports the way there.
+  const isSettled = target === row.wanted && (row.ready === target || !store.isPlaying);
+  const news = isSettled && store.askedAt(place)?.state === "applied" ? describeScaled(store, row) : "";
   useEffect(() => void (news && announce(news, place)), [news]);
   if (store.isTerminalOnly) return count;
 
@@ -99,8 +101,10 @@ function Count({ store, row: { ready, wanted }, target }: { store: Store; row: W
   );
 }
 
-function describeScaled(store: Store, { kind, ns, name, ready, wanted }: Workload): string {
-  const pods = Object.values(store.table("pod")).filter((pod) => pod.workload === `${ns}/${kind}/${name}` && pod.node);
+export function describeScaled(store: Store, { kind, ns, name, ready, wanted }: Workload): string {
+  const pods = Object.values(store.table("pod")).filter(
+    (pod) => pod.workload === `${ns}/${kind}/${name}` && pod.node && pod.state !== "ghost" && pod.deleting === null,
+  );
   const nodes = [...new Set(pods.map(({ node }) => node))].sort();
   const count = t("Ready {name} pods: {ready} of {wanted}.", { name, ready, wanted });
   return nodes.length && !isMany(store) ? `${count} ${t("The pods are on {nodes}.", { nodes: listed(nodes) })}` : count;

@@ -17,7 +17,7 @@ function startMenu(id: string): void {
   document.addEventListener(
     "click",
     ({ target }) => {
-      if (!isOpen() || !(target as Element).closest("#view-menu button")) return;
+      if (!isOpen() || !(target as Element).closest(`#view-menu button, #${id} a`)) return;
       setOpen(false);
       button.focus();
     },

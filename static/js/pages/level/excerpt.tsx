@@ -19,6 +19,9 @@ interface Props {
 
 export function Excerpt({ file, lines, from = 0, focus, status, onEdit }: Props): VNode {
   const code = useRef<HTMLPreElement>(null);
+  // Opening a piece changes nothing, so only a later status is news.
+  const first = useRef<string | undefined>(status);
+  if (status !== first.current) first.current = undefined;
   const indent = Math.min(...lines.map(([, text]) => text.search(/\S/)).filter((column) => column >= 0));
   // Lines from different places have no shape to keep.
   const isScattered = lines.some(([number], index) => number !== lines[0][0] + index);
@@ -38,7 +41,7 @@ export function Excerpt({ file, lines, from = 0, focus, status, onEdit }: Props)
         ) : (
           file
         )}
-        <span data-announce>{status}</span>
+        <span data-announce={first.current === undefined || undefined}>{status}</span>
       </figcaption>
       <pre ref={code} tabIndex={0} role="group" aria-label={file} data-yaml translate={false}>
         {lines.map(([number, text]) => (

@@ -27,8 +27,14 @@ export function TrafficView({
     some.length > 0 && (
       <>
         {hasHeadings && <small data-term="service">{heading}</small>}
-        {some.map((service) => (
-          <ServiceView key={service.key} view={view} service={service} hasPost={isPlain !== undefined} />
+        {some.map((service, i) => (
+          <ServiceView
+            key={service.key}
+            view={view}
+            service={service}
+            next={some[i + 1]}
+            hasPost={isPlain !== undefined}
+          />
         ))}
       </>
     );
@@ -110,10 +116,17 @@ export function IngressView({ view, ingress }: { view: View; ingress: Hop }): VN
   );
 }
 
-export function ServiceView({ view, service, hasPost }: { view: View; service: Hop; hasPost?: boolean }): VNode {
+interface ServiceProps {
+  view: View;
+  service: Hop;
+  next?: Hop;
+  hasPost?: boolean;
+}
+
+export function ServiceView({ view, service, next, hasPost }: ServiceProps): VNode {
   const { key, name, badge, details, color, level, isMissing } = service;
   return (
-    <div class={styles.place}>
+    <div class={styles.place} data-repeats={(badge && badge.text === next?.badge?.text) || undefined}>
       <Box
         {...thingProps(view, service)}
         class={styles.sign}

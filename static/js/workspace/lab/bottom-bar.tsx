@@ -68,8 +68,13 @@ export function BottomBar({ session, hasWhatIf, layer }: Props & { layer?: Timel
 /** Opens or closes one of the side panel's tabs. */
 export function PanelButton({ session, id, label }: { session: LabSession; id: string; label: string }): VNode {
   const isOpen = session.panel === id;
+  const toggle = ({ detail }: MouseEvent) => {
+    session.tools.choose(isOpen ? "" : id, true);
+    // The panel comes before its button in the tab order.
+    if (!isOpen && !detail) document.querySelector<HTMLElement>(`#${id}[tabindex]`)?.focus();
+  };
   return (
-    <Button data-opens={id} aria-expanded={isOpen} onClick={() => session.tools.choose(isOpen ? "" : id, true)}>
+    <Button data-opens={id} aria-expanded={isOpen} onClick={toggle}>
       {label}
     </Button>
   );

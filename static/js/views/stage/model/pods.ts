@@ -62,6 +62,10 @@ export function findShortage(
     .find(({ pod, resource, gap }) => gap < pod[resource]);
 }
 
+/** Return whether a table has another row with the same name, so that only a namespace tells them apart. */
+export const hasNamesake = (table: Record<string, { name: string }>, key: string): boolean =>
+  Object.entries(table).some(([other, { name }]) => other !== key && name === table[key]?.name);
+
 export function shorten(name: string): string {
   if (name.length <= NAME_LENGTH_MAX) return name;
   const end = /[-/]([^-/]{1,8})$/.exec(name)?.[1] ?? "";

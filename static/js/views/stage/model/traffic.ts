@@ -9,7 +9,7 @@ import { mayCustomersFail } from "../caption/guesses.ts";
 import { has, type View } from "../view.ts";
 import { buildDoor, listRules } from "./door.ts";
 import { buildPiles, CUSTOMERS, obstaclesOf, rateOf, serverFlows, serviceFlows } from "./flows.ts";
-import { shorten } from "./pods.ts";
+import { hasNamesake, shorten } from "./pods.ts";
 import { type Customers, type Level, present, type Service, type Span, sum, type Traffic } from "./scene.ts";
 
 /** Requests per second. */
@@ -208,7 +208,7 @@ function serviceOf(view: View, key: string, rates: Rates | undefined, hasIngress
     isMissing: !row,
     level: badge?.level,
     term: has(view, "plain") ? undefined : "service",
-    name: shorten(ns === "default" ? name : key),
+    name: shorten(ns !== "default" && hasNamesake(store.table("service"), key) ? key : name),
     entrance: entranceOf(store, key, rates, hasIngress),
     target: { kind: "Service", key },
     // Without Deployments in the picture, a lesson's scale buttons go here.
