@@ -21,7 +21,11 @@ def limit_running_shop(world: World, reason: Reason) -> None:
     The lab's files stay as they are, because a journaled save only applies to the text that it was based on.
     """
     writes = []
-    for each in (*world.store.list(ReplicaSet), *world.store.list(Deployment)):
+    workloads: list[ReplicaSet | Deployment] = [
+        *world.store.list(ReplicaSet),
+        *world.store.list(Deployment),
+    ]
+    for each in workloads:
         template = each.spec.template
         if (spec := with_limit(template.spec)) != template.spec:
             new = replace(each, spec=replace(each.spec, template=replace(template, spec=spec)))
