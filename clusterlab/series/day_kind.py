@@ -4,13 +4,14 @@ from typing import Any
 
 from clusterlab.content.tasks import schema
 from clusterlab.content.tasks.level import Disaster, LevelTry
-from clusterlab.content.tasks.shop_file import with_shop
+from clusterlab.content.tasks.shop_file import SHOP_FILE, with_shop
 from clusterlab.practice.kinds import Opened, register, restrict
 from clusterlab.practice.models import AttemptTask
 from clusterlab.practice.survival.kind import Survival
 from clusterlab.series import next_steps, receipts, salvage, workspace
 from clusterlab.series.catalog import WEEK, find_step
 from simulation.kernel.records import Json
+from simulation.lab.pieces.stored_limits import limit_manifests
 
 
 @register
@@ -26,7 +27,7 @@ class Day(Survival):
 
     def open_lab(self, row: AttemptTask) -> Opened:
         """If a won day's lab has expired, the new one has the shop that won. It opens even if that doesn't apply."""
-        task = with_shop(row.task, row.won_shop) if row.won_shop else row.task
+        task = with_shop(row.task, limit_manifests(row.won_shop or row.task.files[SHOP_FILE]))
         step = find_step(row.name)
         assert step is not None
         return restrict(row, salvage.open_shop(task, WEEK.known_shop(step)))

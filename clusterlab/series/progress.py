@@ -17,9 +17,10 @@ from clusterlab.disclosure import withheld_from
 from clusterlab.practice import coursework
 from clusterlab.practice.models import PRACTICE, AttemptTask
 from clusterlab.series import limits
-from clusterlab.series.catalog import Series, Step
+from clusterlab.series.catalog import WEEK, Series, Step
 from clusterlab.series.salvage import make_readable
 from clusterlab.series.shop_text import combine
+from simulation.lab.pieces.stored_limits import limit_manifests
 
 OWN, EXTENDED, KNOWN, CHOSEN, WITHHELD = "own", "extended", "known", "chosen", "withheld"
 """Where a starting file came from.
@@ -110,8 +111,10 @@ def _advance(shop: Shop, target: Step, completes: bool = True) -> str:
 
 def origin_of(step: Step, task: Task) -> str:
     """Return where an attempt's starting file came from. Older attempts didn't store that."""
-    if task.origin or (start := task.files[SHOP_FILE]) == step.series.known_shop(step):
-        return task.origin or KNOWN
+    if task.origin:
+        return task.origin
+    if limit_manifests(start := task.files[SHOP_FILE]) == step.series.known_shop(step):
+        return KNOWN
     return OWN if start else WITHHELD
 
 
@@ -127,6 +130,9 @@ def carry_over(person: Person | None, step: Step, task: Task, wants_known: bool 
         text, origin = series.known_shop(step), CHOSEN if wants_known else KNOWN
     else:
         text, origin = _advance(shop, step), EXTENDED if has_skipped else OWN
+    if series is WEEK:
+        # The owner's CPU limits, which a shop from an earlier release lacks.
+        text = limit_manifests(text)
     return replace(with_shop(task, text), origin=origin)
 
 

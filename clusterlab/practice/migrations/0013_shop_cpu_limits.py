@@ -1,6 +1,7 @@
 """Gives the shops of stored attempts their CPU limits, and makes the attempts' rules require them.
 
-Their labs get the same limits when they're next opened.
+Their labs get the same limits when they're next opened. A day's file is the learner's own, so it stays as it is
+until a new lab starts from it.
 """
 
 from typing import Any
@@ -38,17 +39,13 @@ def reword(value: Any) -> Any:
 def add_limits(apps: Any, editor: Any) -> None:
     rows = apps.get_model("practice", "AttemptTask").objects
     for pk in list(rows.values_list("pk", flat=True)):
-        row = rows.only("variant", "won_shop", "receipt").get(pk=pk)
-        files = row.variant.get("files") or {}
+        variant = rows.values_list("variant", flat=True).get(pk=pk)
+        files = variant.get("files") or {}
         if SHOP_FILE not in files:
             continue
-        variant = reword(row.variant) | {
-            "files": files | {SHOP_FILE: limit_manifests(files[SHOP_FILE])}
-        }
-        changes = {"variant": variant, "won_shop": limit_manifests(row.won_shop)}
-        if row.receipt and "tried" in row.receipt:
-            changes["receipt"] = row.receipt | {"tried": limit_manifests(row.receipt["tried"])}
-        rows.filter(pk=pk).update(**changes)
+        if not variant["name"].startswith("week-"):
+            files = files | {SHOP_FILE: limit_manifests(files[SHOP_FILE])}
+        rows.filter(pk=pk).update(variant=reword(variant) | {"files": files})
 
 
 class Migration(migrations.Migration):

@@ -43,7 +43,7 @@ def test_an_open_attempt_still_needs_its_solution() -> None:
     migrate_again("practice", "0013_shop_cpu_limits")
 
     row = AttemptTask.objects.get()
-    assert row.task.files[SHOP_FILE] == row.won_shop == today.files[SHOP_FILE]
+    assert (row.task.files[SHOP_FILE], row.won_shop) == (today.files[SHOP_FILE], shop)
     untouched, _ = proof.try_commands(row.task, start, [])
     assert untouched.checks["rules"].passed and not untouched.checks["traffic"].passed
     solved, _ = proof.try_commands(
