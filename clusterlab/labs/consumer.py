@@ -16,7 +16,7 @@ from urllib.parse import parse_qs
 
 import redis
 from autobahn.exception import Disconnected
-from django.db import DatabaseError
+from django.db import DatabaseError, InterfaceError
 from django.utils import timezone
 from msgspec.structs import replace
 
@@ -138,12 +138,26 @@ class LabConsumer(SequentialConsumer):
             await self.tell(text_message(greeting))
             await self.close(MOVED if link else NOT_FOUND)
             return
-        self.secret, self.role, self.actor = link.secret, link.role, link.actor
+        self.link, self.secret, self.role, self.actor = link, link.secret, link.role, link.actor
         greeting = {"t": "hello", "lab": self.lab, "role": self.role, "name": self.name}
         await self.tell(text_message(greeting))
         if reason := stop_reason(link.lab):
             await self.tell(text_message({"t": "trouble", "reason": reason}))
-        await self._join(_int_param(query, "epoch"), _int_param(query, "seq"))
+        # A task's protection may have changed since the page's last frame, so it needs a snapshot.
+        epoch = -1 if link.lab.is_from_task else _int_param(query, "epoch")
+        await self._join(epoch, _int_param(query, "seq"))
+
+    async def refresh_restrictions(self, feed: LabFeed) -> None:
+        """Follow a protection that has started or ended. During a database outage, the last answer stands."""
+        if not self.link.lab.is_from_task:
+            return
+        was_protected = self.is_protected
+        with contextlib.suppress(DatabaseError, InterfaceError):
+            self.is_terminal_only, self.is_protected = await load_restrictions(self.link)
+        if self.is_protected != was_protected:
+            # No delta would remove the causes that the page has, or add the ones that it missed.
+            self.lacks_snapshot = True
+            await self._sync(feed, -1, -1)
 
     async def _join(self, epoch: int, seq: int) -> None:
         """Subscribe to the lab's frames. On failure, close the socket, and the page will reconnect."""

@@ -167,6 +167,9 @@ class Socket(LinkedSocket, Protocol):
     async def beat(self) -> None:
         """Send a heartbeat with the last frame's number."""
 
+    async def refresh_restrictions(self, feed: LabFeed) -> None:
+        """Follow a protection that has started or ended."""
+
     async def close(self, code: int) -> None:
         """Close the underlying connection."""
 
@@ -221,9 +224,8 @@ class Hub:
         checks = self.links.run(
             lambda: [each for lab in self.labs.values() for each in lab.sockets]
         )
-        self.tasks = [
-            asyncio.create_task(job) for job in (self._listen(), self._run_heartbeats(), checks)
-        ]
+        jobs = (self._listen(), self._run_heartbeats(), self._refresh_restrictions(), checks)
+        self.tasks = [asyncio.create_task(job) for job in jobs]
 
     async def _subscribe(self, lab: str) -> None:
         try:
@@ -331,6 +333,14 @@ class Hub:
             feed.sockets.discard(socket)
             with contextlib.suppress(Exception):
                 await socket.close(SEND_FAILED)
+
+    async def _refresh_restrictions(self) -> None:
+        """Check one socket at a time, so that a slow database holds up only one thread, and no command."""
+        while True:
+            await asyncio.sleep(limits.RESTRICTION_CHECK_S)
+            for feed in list(self.labs.values()):
+                for each in tuple(feed.sockets):
+                    await self._guarded(feed, each, each.refresh_restrictions(feed))
 
     # --- heartbeats and cleanup
 

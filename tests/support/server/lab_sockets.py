@@ -11,8 +11,8 @@ from tests.support.server.sockets import Socket
 POWER_OFF = {"do": "power-off", "node": "worker-3", "id": "c1"}
 
 
-async def connect(link: Link) -> Socket:
-    path = f"/ws/lab/{link.lab_id}?k={link.secret}"
+async def connect(link: Link, query: str = "") -> Socket:
+    path = f"/ws/lab/{link.lab_id}?k={link.secret}{query}"
     socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
     assert (await socket.connect())[0]
     return socket

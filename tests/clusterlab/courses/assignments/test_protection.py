@@ -8,7 +8,7 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
-from asgiref.sync import async_to_sync
+from asgiref.sync import async_to_sync, sync_to_async
 from django.test import Client
 from django.urls import URLResolver, get_resolver
 
@@ -21,6 +21,7 @@ from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.lifecycle.creation import copy_course
 from clusterlab.courses.models import EXAM, FOR_GRADE, FOR_PRACTICE, TASKS, Assignment, Course
 from clusterlab.disclosure import withheld_from
+from clusterlab.labs import limits
 from clusterlab.labs.protocol import without_diagnosis
 from clusterlab.practice import attempts, task_labs
 from clusterlab.runtime.limits import PICTURE_TEXT_BYTES_MAX
@@ -28,6 +29,7 @@ from clusterlab.runtime.messaging import publisher
 from clusterlab.runtime.models import Link
 from simulation.lab import commands, queries
 from simulation.lab.commands.terminal import Kubectl
+from simulation.projection.frame import CAUSE_TABLES
 from tests.support.server.assignments import (
     DAY_S,
     OTHER,
@@ -41,6 +43,7 @@ from tests.support.server.candidate import PORT, SELECTOR, TASK, Candidate, run_
 from tests.support.server.courses import enroll, new_course, staff_client
 from tests.support.server.fake_clock import FakeClock
 from tests.support.server.lab_sockets import connect, first_answer
+from tests.support.server.sockets import Socket
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 ANSWERS = re.compile(
@@ -406,6 +409,19 @@ def test_the_grade_page_shows_practice_on_a_graded_task() -> None:
     assert "Attempts: 1 · Hints: 2" in page and "Solved in practice first" in page
 
 
+async def read_next(socket: Socket, kind: str) -> dict[str, Any]:
+    while (message := await socket.receive_json_from())["t"] != kind:
+        pass
+    return message
+
+
+async def join(link: Link) -> Socket:
+    socket = await connect(link)
+    await socket.send_json_to({"id": "joined"})
+    await read_next(socket, "refused")
+    return socket
+
+
 @pytest.mark.parametrize("padding", [0, PICTURE_TEXT_BYTES_MAX], ids=["text", "compressed"])
 def test_a_lab_that_began_before_the_protection_sends_no_causes(padding: int) -> None:
     graded()
@@ -416,10 +432,7 @@ def test_a_lab_that_began_before_the_protection_sends_no_causes(padding: int) ->
     changes.append(["call", "web", None, {"cause": "policy"}])
 
     async def relay():
-        socket, received = await connect(link), []
-        await socket.send_json_to({"id": "joined"})
-        while (await socket.receive_json_from()).get("id") != "joined":
-            pass
+        socket, received = await join(link), []
         for frame in (
             {"t": "snapshot", "epoch": 1, "seq": 1, "state": tables},
             {"t": "delta", "epoch": 1, "base": 1, "seq": 2, "d": changes},
@@ -435,3 +448,50 @@ def test_a_lab_that_began_before_the_protection_sends_no_causes(padding: int) ->
 
     assert frames["snapshot"]["state"] == {"pod": tables["pod"], "call": {"web": {"cause": ""}}}
     assert frames["delta"]["d"] == [changes[1], ["call", "web", None, {"cause": ""}]]
+
+
+async def watch_causes(link: Link) -> Socket:
+    """Return a socket whose next snapshot is of a lab that has every table of causes."""
+    socket, state = await join(link), {name: {"web": {}} for name in ("pod", *CAUSE_TABLES)}
+    frame = {"t": "snapshot", "epoch": 1, "seq": 1, "state": state}
+    publisher.publish([publisher.encode_message(link.lab_id, frame)])
+    return socket
+
+
+async def read_tables(socket: Socket) -> set[str]:
+    return set((await read_next(socket, "snapshot"))["state"])
+
+
+@pytest.mark.parametrize("rules", [{"purpose": FOR_GRADE}, {"kind": EXAM, "hides_solutions": True}])
+async def test_an_open_socket_follows_a_protection_that_starts_and_ends(
+    monkeypatch: pytest.MonkeyPatch, rules: dict[str, Any]
+) -> None:
+    monkeypatch.setattr(limits, "RESTRICTION_CHECK_S", 0.05)
+    link = await sync_to_async(lambda: Candidate(client=Learner().client).open().row.link)()
+    socket = await watch_causes(link)
+    assert await read_tables(socket) == {"pod", *CAUSE_TABLES}
+
+    await Assignment.objects.aupdate(**rules)
+
+    assert await read_tables(socket) == {"pod"}
+    await socket.send_json_to({"ask": "why", "id": "q1"})
+    assert (await read_next(socket, "refused"))["reason"]["key"] == "homework-no-diagnosis"
+
+    await Assignment.objects.aupdate(due_at=dates.now() - timedelta(1))
+
+    assert await read_tables(socket) == {"pod", *CAUSE_TABLES}
+    await socket.disconnect()
+
+
+async def test_a_page_that_was_offline_when_the_protection_started_drops_its_causes() -> None:
+    link = await sync_to_async(lambda: Candidate(client=Learner().client).open().row.link)()
+    socket = await watch_causes(link)
+    await read_tables(socket)
+    await socket.disconnect()
+    await Assignment.objects.aupdate(purpose=FOR_GRADE)
+
+    socket = await connect(link, "&epoch=1&seq=1")
+
+    assert (await socket.receive_json_from())["t"] == "hello"
+    assert (await socket.receive_json_from()).get("state") == {"pod": {"web": {}}}
+    await socket.disconnect()
