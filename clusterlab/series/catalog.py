@@ -76,7 +76,7 @@ class Week(Series):
 
     def known_shop(self, step: Step) -> str:
         """Return the shop that the days before have solved, with the owner's change."""
-        return self.begin(step, registry.known_shop(step.number - 1))
+        return registry.open_day(self.day_of(step), registry.known_shop(step.number - 1))
 
     def begin(self, step: Step, shop: str) -> str:
         """Make the owner's change."""

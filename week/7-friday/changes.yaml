@@ -16,5 +16,3 @@ spec:
           image: shop.local/report:1.4
           resources:
             requests: {cpu: 800m}
-            limits:
-              cpu: 1040m

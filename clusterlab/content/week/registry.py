@@ -29,6 +29,7 @@ from simulation.chaos.failures import script_failure
 from simulation.chaos.report import Failure
 from simulation.formats.yaml_editor import read_documents
 from simulation.lab.pieces.manifests import CONTAINER, Manifests, name_of, value_at
+from simulation.lab.pieces.stored_limits import limit_manifests
 
 WEEK_DIR = Path(settings.BASE_DIR) / "week"
 DAY_MINUTES = 5
@@ -58,7 +59,12 @@ def known_shop(days_won: int) -> str:
     if not days_won:
         return the_week().shop
     day = all_days()[days_won - 1]
-    return shops.solve(day, merge_manifests(known_shop(days_won - 1), day.changes))
+    return shops.solve(day, open_day(day, known_shop(days_won - 1)))
+
+
+def open_day(day: Day, shop: str) -> str:
+    """Return a shop with the owner's change for a day, and with the owner's CPU limit on every app."""
+    return limit_manifests(merge_manifests(shop, day.changes))
 
 
 def build_task(day: Day, shop: str = "") -> Task:
@@ -98,7 +104,7 @@ def build_task(day: Day, shop: str = "") -> Task:
         variables={},
         definition=definition,
         scenario=week.scenario,
-        files={SHOP_FILE: merge_manifests(shop or known_shop(day.number - 1), day.changes)},
+        files={SHOP_FILE: open_day(day, shop or known_shop(day.number - 1))},
         texts={language: _text(day, language) for language in LANGUAGES},
         source=WEEK,
         notes_opening=True,
