@@ -13,7 +13,7 @@ export function matchRule(all, host, path) {
   return rules.filter((rule) => rule.host === best && covers(rule, path)).sort((a, b) => rank(b) - rank(a) || (a.created > b.created) - (a.created < b.created))[0];
 }
 
-function covers(rule, path) {
+export function covers(rule, path) {
   if (rule.path_type === "Exact") return path === rule.path;
   return rule.path_type === "Prefix" ? `${path}/`.startsWith(rule.path.replace(/\/?$/, "/")) : path.startsWith(rule.path);
 }

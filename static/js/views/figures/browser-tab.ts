@@ -2,7 +2,8 @@
 
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import { Tab } from "../../browser/tab.js";
-import type { Lab } from "../../core/lab.ts";
+import type { Lab, Store } from "../../core/lab.ts";
+import type { Tables } from "../../core/rows.ts";
 import { Revision, tracked } from "../../core/signals.ts";
 import { useView } from "./kit/view.ts";
 
@@ -33,6 +34,34 @@ export interface SentRequest extends Result {
   container: string;
   receiver: string;
   receivers?: string[];
+}
+
+/** A body that fits in place of a title. */
+const SHORT_TEXT = /^[^<\n]{1,40}$/;
+
+export function parseUrl(address: string): URL | null {
+  try {
+    return new URL(address);
+  } catch {
+    return null;
+  }
+}
+
+export const parsePage = ({ content }: Page): Document | null =>
+  content?.is_html ? new DOMParser().parseFromString(content.text, "text/html") : null;
+
+/** Return a few words for a page that has loaded, or "". */
+export function titleOf(store: Tables, page: Page): string {
+  const parsed = parsePage(page);
+  const app = page.responder && store.table("pod")[page.responder.key]?.app;
+  const line = page.content?.text.trim().match(SHORT_TEXT)?.[0];
+  return parsed?.title || parsed?.querySelector("h1")?.textContent || app || line || "";
+}
+
+/** Return whether the learner has yet to request an address from the terminal. */
+export function isAwaited(store: Store, address: string | undefined): boolean {
+  const sent = store.sentRequest as SentRequest | null;
+  return !(sent?.sender === "" && address?.startsWith(`${sent.port === 443 ? "https" : "http"}://${sent.host}/`));
 }
 
 /** A tab that components can follow: reading its page subscribes to all of its state. */

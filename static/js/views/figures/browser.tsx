@@ -1,4 +1,4 @@
-// The `browser` figure: what a customer gets at an address. Other figures start their wires at it.
+// The `browser` figure: what a customer gets at an address.
 
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -9,7 +9,7 @@ import { resolve } from "../../browser/urls.js";
 import type { Tables } from "../../core/rows.ts";
 import { sentence } from "../../cluster/sentence.tsx";
 import { because, t } from "../../words.js";
-import { type Page, type SentRequest, useTab } from "./browser-tab.ts";
+import { isAwaited, type Page, parsePage, titleOf, useTab } from "./browser-tab.ts";
 import styles from "./browser.module.css";
 import { Glyph } from "./kit/glyph.tsx";
 import { Note, Thing } from "./kit/parts.tsx";
@@ -19,44 +19,13 @@ import { type FigureProps, type Level, nameOf, useView } from "./kit/view.ts";
 const PAGE_PX = { font: 16, width: 350 };
 /** The window is short. These rules have no specificity, so a page's own styles win. */
 const TIGHT_STYLE = "<style>:where(h1, h2, h3, p) { margin-block: 4px; line-height: 1.25 }</style>";
-/** A body that fits in place of a title. */
-const SHORT_TEXT = /^[^<\n]{1,40}$/;
 
-export interface Visit {
-  browser: VNode | null;
-  /** Null until the address has been opened. */
-  url: URL | null;
-  page: Page | null;
-}
-
-export default function BrowserFigure({ words: [address, ...options] }: FigureProps): VNode | null {
-  return useVisit(address, options).browser;
-}
-
-/** Open the URL among another figure's arguments, if there is one. */
-export const useCompactVisit = (words: string[]): Visit =>
-  useVisit(
-    words.find((word) => word.includes("://")),
-    ["compact", "wired", ...words],
-  );
-
-function useVisit(address: string | undefined, options: string[]): Visit {
+export default function BrowserFigure({ words: [address, ...options] }: FigureProps): VNode {
   const { store, explains } = useView();
-  const sent = store.sentRequest as SentRequest | null;
-  const wasRequested =
-    sent?.sender === "" && address?.startsWith(`${sent.port === 443 ? "https" : "http"}://${sent.host}/`);
-  const isWaiting = options.includes("later") && !explains && !wasRequested;
+  const isWaiting = options.includes("later") && !explains && isAwaited(store, address);
   const { tab, isStale } = useTab(isWaiting ? undefined : address);
-  const lastTested = useRef("");
-  if (!address) return { browser: null, url: null, page: null };
-  // A replay shows the address that its check sends requests to. A check begins without any, so the last address stays until then.
-  const tested =
-    !tab &&
-    options.includes("tested") &&
-    Object.keys(store.table("route")).find((key) => store.table("route")[key].rps);
-  if (tested || tab) lastTested.current = tested ? `http://${tested}` : "";
-  const shown = lastTested.current || tab?.navigation.url || address;
-  const browser = (
+  const shown = tab?.navigation.url || address;
+  return (
     <Thing
       names={["browser"]}
       end="browser"
@@ -75,22 +44,12 @@ function useVisit(address: string | undefined, options: string[]): Visit {
             <code>{shown}</code>
           </div>
           <div class={styles.page} data-page>
-            {isWaiting ? notice("", t("Not opened yet")) : recordedNotice(store, shown, Boolean(tested))}
+            {isWaiting ? notice("", t("Not opened yet")) : recordedNotice(store, shown)}
           </div>
         </>
       )}
     </Thing>
   );
-  const page = tab?.page as Page | null;
-  return { browser, url: isWaiting ? null : parseUrl(shown), page: page?.result ? page : null };
-}
-
-function parseUrl(address: string): URL | null {
-  try {
-    return new URL(address);
-  } catch {
-    return null;
-  }
 }
 
 const notice = (level: Level, title: ComponentChildren, text?: ComponentChildren): VNode => (
@@ -102,27 +61,23 @@ const notice = (level: Level, title: ComponentChildren, text?: ComponentChildren
 const servedBy = (name: string): ComponentChildren => sentence(t("Served by `{name}`"), { name });
 
 /** A recording can't load a page, but its tables say how the customers' requests were doing. */
-function recordedNotice(store: Tables, url: string, namesService: boolean): VNode {
+function recordedNotice(store: Tables, url: string): VNode {
   const route = store.table("route")[url.replace("http://", "")];
   if (!route?.rps) return notice("", t("A customer’s browser"));
   if (route.ok + route.slow === 0) return notice("bad", t("This page isn’t working"));
   if (Object.values(route.failed).some(Boolean)) return notice("warn", t("The page only loads sometimes"));
-  // It may be the wrong app that responds, so this doesn't look like a success.
-  return namesService ? notice("", servedBy(nameOf(route.service))) : notice("ok", t("The page loads"));
+  return notice("ok", t("The page loads"));
 }
 
-/** Sum up a response in a line. Where a wire leads to the pod that responded, the line doesn't name it. */
-function summarize(store: Tables, page: Page, isWired: boolean): VNode {
-  const { content, responder, result } = page;
-  const parsed = content?.is_html ? new DOMParser().parseFromString(content.text, "text/html") : null;
-  const description = parsed?.querySelector<HTMLMetaElement>("meta[name=description]")?.content;
+/** Sum up a response in a line. */
+function summarize(store: Tables, page: Page): VNode {
+  const { responder, result } = page;
+  const description = parsePage(page)?.querySelector<HTMLMetaElement>("meta[name=description]")?.content;
   if (isFailure(page)) return notice("bad", `${result!.code} ${result!.phrase}`, description);
-  const line = content?.text.trim().match(SHORT_TEXT)?.[0];
-  const app = responder && store.table("pod")[responder.key]?.app;
   return notice(
     "ok",
-    parsed?.title || parsed?.querySelector("h1")?.textContent || app || line || t("The page loads"),
-    description || (!isWired && responder && servedBy(nameOf(responder.key))),
+    titleOf(store, page) || t("The page loads"),
+    description || (responder && servedBy(nameOf(responder.key))),
   );
 }
 
@@ -147,7 +102,7 @@ function LiveWindow({ tab, address, options }: { tab: Tab; address: string; opti
   const message = !page
     ? notice("", t("Loading…"))
     : isCompact && page.result?.code && !page.stopped_by
-      ? summarize(store, page, options.includes("wired"))
+      ? summarize(store, page)
       : pageNotice(tab, { ...page, port_forward: null }, null);
   const content = message ? null : page!.content;
   const footer = tab.refusal

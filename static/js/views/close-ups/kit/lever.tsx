@@ -13,6 +13,8 @@ export interface Choice {
   label: string;
   /** What someone would type instead. It can be several commands, one on each line. */
   line: string;
+  /** The YAML that the line changes. It's shown instead of a line that's too long to read. */
+  yaml?: string;
   /** Whether the lab is in this state now. */
   isOn?: boolean;
   /** What follows from it, shown below its label. */
@@ -98,7 +100,7 @@ export function Lever({ label, choices, isMomentary, noteLabel }: Props): VNode 
         </p>
       ) : (
         <code title={pulled?.line} data-line>
-          {pulled?.line.replaceAll("\n", "; ")}
+          {pulled?.yaml ?? pulled?.line.replaceAll("\n", "; ")}
         </code>
       )}
     </div>

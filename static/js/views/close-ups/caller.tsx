@@ -4,12 +4,10 @@ import type { VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { nameColor } from "../../cluster/color.ts";
 import { CONNECTION_ERRORS } from "../../cluster/request-errors.ts";
-import type { Result } from "./browser-tab.ts";
-import type { Wire } from "./kit/diagram.tsx";
-import { Note } from "./kit/parts.tsx";
-import { Tile } from "./kit/pod.tsx";
-import { colorOf } from "./kit/traffic.tsx";
-import { nameOf, podsOf, useView } from "./kit/view.ts";
+import type { Result } from "../figures/browser-tab.ts";
+import { nameOf, podsOf, useView } from "../figures/kit/view.ts";
+import { Cube } from "./kit/art.tsx";
+import { type Outcome, Speaker } from "./visitor.tsx";
 
 /** The shortest time between two requests. */
 const CALL_MS = 500;
@@ -43,37 +41,36 @@ function useResult(from: string | undefined, url: string): Result | undefined {
   return lab && from && !store.isPast && answer?.url === url ? answer.result : undefined;
 }
 
-/** Return the caller's tile and its wire, or neither without an app. */
-export function useCaller(app: string | undefined, service: string): { caller?: VNode; wire?: Wire } {
+export interface Call {
+  app: string;
+  service: string;
+  url: string;
+  hasPod: boolean;
+  hasFailed: boolean;
+  outcome: Outcome;
+}
+
+/** Keep calling a Service from one of an app's pods. Without an app, there's no call. */
+export function useCall(app: string | undefined, service: string): Call | undefined {
   const { store } = useView();
   const pod = app ? podsOf(store, app).find(({ ready }) => ready) : undefined;
   const url = `http://${nameOf(service)}/`;
   const result = useResult(pod?.key, url);
-  if (!app) return {};
-  const hasFailed = result && (!result.code || result.code >= 400);
-  return {
-    wire: {
-      from: "caller",
-      to: `service ${service}`,
-      state: !result ? "idle" : hasFailed ? "broken" : "flowing",
-      color: colorOf(store, service),
-    },
-    caller: (
-      <Tile
-        names={[`pod/${app}`]}
-        end="caller"
-        form="line"
-        name={app}
-        status={pod ? "ok" : "gone"}
-        color={pod && nameColor(app)}
-      >
-        <code>→ {url}</code>
-        {result && (
-          <Note level={hasFailed ? "bad" : "ok"}>
-            {result.code ? `${result.code} ${result.phrase}` : CONNECTION_ERRORS[result.trouble!]()}
-          </Note>
-        )}
-      </Tile>
-    ),
-  };
+  if (!app) return undefined;
+  const hasFailed = Boolean(result && (!result.code || result.code >= 400));
+  const text = !result ? "" : result.code ? `${result.code} ${result.phrase}` : CONNECTION_ERRORS[result.trouble]();
+  return { app, service, url, hasPod: Boolean(pod), hasFailed, outcome: { text, level: hasFailed ? "bad" : "ok" } };
 }
+
+export const Caller = ({ call: { app, url, hasPod, outcome } }: { call: Call }): VNode => (
+  <Speaker
+    names={[`pod/${app}`]}
+    end="caller"
+    outcome={outcome}
+    figure={<Cube status={hasPod ? "ok" : "gone"} color={nameColor(app)} />}
+  >
+    <span>
+      <b>{app}</b> → <code>{url}</code>
+    </span>
+  </Speaker>
+);

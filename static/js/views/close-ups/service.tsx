@@ -1,0 +1,294 @@
+// A Service's close-up: one name and address, a selector, and the pods whose labels match it.
+
+import type { VNode } from "preact";
+import { useMemo } from "preact/hooks";
+import { nameColor } from "../../cluster/color.ts";
+import { namesOf as inventory } from "../../cluster/inventory.ts";
+import { wrappable } from "../../cluster/labels.tsx";
+import { nameSuffix, statusWord } from "../../cluster/status.ts";
+import type { ServiceRow } from "../../core/rows.ts";
+import { healthOf } from "../../state/demand.js";
+import { RATE_MIN, many, t } from "../../words.js";
+import type { SentRequest } from "../figures/browser-tab.ts";
+import { Thing } from "../figures/kit/parts.tsx";
+import { colorOf, type Rate, rateAt } from "../figures/kit/traffic.tsx";
+import { type FigureProps, type Level, nameOf, optionOf, useView } from "../figures/kit/view.ts";
+import { Caller, useCall } from "./caller.tsx";
+import { Board, Building, Cube, Floor, PodCube, Signpost, Tag } from "./kit/art.tsx";
+import { Frame } from "./kit/frame.tsx";
+import { Lever } from "./kit/lever.tsx";
+import { Roads, Stop } from "./kit/roads.tsx";
+import {
+  claimFromOutside,
+  claimOf,
+  countEndpoints,
+  floorsOf,
+  type Group,
+  isNamedAfter,
+  type Labels,
+  labelsText,
+  missesPort,
+  otherSelector,
+  podsBehind,
+} from "./service-model.ts";
+import { roadsFromInside, roadsFromOutside, UNLISTED } from "./service-roads.ts";
+import styles from "./service.module.css";
+import { subjectOf } from "./subjects.ts";
+import { useVisit, Visitor } from "./visitor.tsx";
+
+export const isCloseUp = true;
+
+/** A longer name is written in ordinary letters. */
+const LARGE_NAME_LENGTH_MAX = 12;
+
+type Part = "labels" | "ports" | "addresses" | "nodes" | "replies" | "outside" | "deployment";
+
+export default function ServiceCloseUp({ words }: FigureProps): VNode {
+  const { store, explains, hasLevers } = useView();
+  const subject = subjectOf(words);
+  const key = subject?.key ?? `default/${words[0]}`;
+  const row: ServiceRow | undefined = store.table("service")[key];
+  const visit = useVisit(
+    words.find((word) => word.includes("://")),
+    words,
+  );
+  const call = useCall(optionOf(words, "from"), key);
+  const isOutside = Boolean(visit) || words.includes("outside");
+  const details: Part[] = isOutside ? ["outside"] : store.hasDetails ? ["ports", "addresses", "labels", "nodes"] : [];
+  const shows = new Set([...(words.slice(1) as Part[]), ...details]);
+  // The lever keeps the selector that the close-up opened with, so there's always a way back.
+  const selectors = useMemo(() => {
+    if (!row || !labelsText(row.selector) || !(subject || hasLevers)) return [];
+    return [row.selector, otherSelector(store, key, row.selector)].sort((a, b) =>
+      labelsText(a).localeCompare(labelsText(b)),
+    );
+  }, [key, Boolean(row)]);
+  const floors = floorsOf(store, key, podsBehind(store, key, selectors), isOutside ? inventory(store).workers : []);
+  const groups = floors.flatMap((floor) => floor.groups);
+  const reached = groups.filter(({ verdict }) => verdict === "endpoint").flatMap(({ pods }) => pods);
+  const unlisted = row?.listed === undefined ? 0 : countEndpoints(row) - reached.length;
+  // In a lesson, learners create the Service, and the color that the lab gives it would repaint its pods.
+  const color = subject ? colorOf(store, key) : nameColor(nameOf(key));
+  const rate = rateAt(store, key);
+  const roads = isOutside
+    ? roadsFromOutside(store, row, visit, groups, color)
+    : roadsFromInside(row, groups, unlisted, call ? undefined : rate, color);
+  const namespace = key.startsWith("default/") ? "" : ` -n ${key.split("/")[0]}`;
+  const choices = selectors
+    .map(labelsText)
+    .map((label) => ({
+      label,
+      line: `kubectl set selector service ${nameOf(key)} ${label}${namespace}`,
+      isOn: Boolean(row) && label === labelsText(row.selector),
+    }));
+  const workload = shows.has("deployment") && store.table("workload")[key.replace("/", "/Deployment/")];
+  const health = healthOf(rate);
+  return (
+    <Frame
+      {...(row && isOutside ? claimFromOutside(row) : claimOf(store, key, explains))}
+      spoken={groups.map(speak).join(" ")}
+      part="service"
+      lever={<Lever label={t("Selector")} choices={choices} />}
+    >
+      <Roads roads={roads} class={styles.service}>
+        <div class={styles.source}>
+          {call ? <Caller call={call} /> : visit && <Visitor visit={visit} color={color} />}
+        </div>
+        <Sign service={key} color={color} shows={shows} />
+        <Stop end="fork" class={styles.fork} />
+        <div class={styles.outcome}>
+          {!call && !isOutside && (
+            <Thing object={["Users", ""]} level={health.level as Level}>
+              <b>{health.text}</b>
+            </Thing>
+          )}
+          {row?.type === "LoadBalancer" && (isOutside || store.hasDetails) && (
+            <Board names={["balancer"]} isVacant={!row.external_ip}>
+              <b>{t("Load balancer")}</b> <code>{row.external_ip || "<pending>"}</code>
+            </Board>
+          )}
+          {workload && (
+            <Board object={["Deployment", key]}>
+              <b>Deployment</b> {many("{n} pod", "{n} pods", workload.wanted)}
+            </Board>
+          )}
+        </div>
+        <Building
+          class={styles.building}
+          data-anchor="pods"
+          data-offices={shows.has("nodes") || isOutside || undefined}
+        >
+          {floors.map(({ names, groups }) => (
+            <Worker key={names[0]} names={names} port={isOutside ? (row?.node_ports[0] ?? 0) : undefined}>
+              {groups.map((group) => (
+                <Pods
+                  key={group.pods[0].key}
+                  group={group}
+                  service={key}
+                  shows={shows}
+                  rate={rate}
+                  isInLesson={!subject}
+                />
+              ))}
+            </Worker>
+          ))}
+          {unlisted > 0 ? (
+            <Floor>
+              <div class={styles.pods}>
+                <span>
+                  <Cube end={UNLISTED} color={color} count={unlisted} />
+                  <Stop end={`below ${UNLISTED}`} />
+                </span>
+                <div>
+                  <Tags labels={row.selector} selector={row.selector} />
+                </div>
+              </div>
+            </Floor>
+          ) : (
+            !floors.length && <Floor>{t("No pods")}</Floor>
+          )}
+        </Building>
+      </Roads>
+    </Frame>
+  );
+}
+
+function speak({ pods, pods: [pod], verdict }: Group): string {
+  const facts = { name: pods.map(({ name }) => name).join(", "), labels: labelsText(pod.labels) };
+  if (verdict === "endpoint") return t("{name}, labeled {labels}: gets requests.", facts);
+  if (verdict === "unready") return t("{name}, labeled {labels}: not ready.", facts);
+  return t("{name}, labeled {labels}: gets no requests.", facts);
+}
+
+const describePorts = ({ ports, node_ports: outer, target_ports: inner }: ServiceRow): string =>
+  ports.map((port, i) => [outer[i], port, inner[i]].filter(Boolean).join(" → ")).join(", ");
+
+function Sign({ service, color, shows }: { service: string; color: string; shows: Set<Part> }): VNode {
+  const { store } = useView();
+  const row: ServiceRow | undefined = store.table("service")[service];
+  const [namespace, name] = service.split("/");
+  const namesType = shows.has("outside") || store.hasDetails || !/\d/.test(row?.cluster_ip ?? "");
+  return (
+    <Signpost
+      {...(row ? { object: ["Service", service] } : { names: [`service/${name}`] })}
+      kind={t("Service")}
+      name={name}
+      class={styles.sign}
+      style={{ "--app": color, "--sign": name.length > LARGE_NAME_LENGTH_MAX ? "1em" : undefined }}
+      data-missing={!row || undefined}
+    >
+      {row && (
+        <Board class={styles.facts}>
+          <span>
+            <small>{namesType ? row.type : t("Fixed address")}</small> <code>{row.cluster_ip}</code>
+          </span>
+          {store.hasDetails && <code>{wrappable(`${name}.${namespace}.svc`)}</code>}
+          {shows.has("ports") && (
+            <span>
+              <small>{t("Port")}</small> <code>{describePorts(row)}</code>
+            </span>
+          )}
+          {!shows.has("outside") && labelsText(row.selector) && (
+            <span data-selector>
+              <small>{t("Selector")}</small> <Tags labels={row.selector} selector={row.selector} />
+            </span>
+          )}
+        </Board>
+      )}
+    </Signpost>
+  );
+}
+
+const Tags = ({ labels, selector }: { labels: Labels; selector: Labels }): VNode => (
+  <>
+    {Object.entries(labels).map(([key, value]) => (
+      <Tag key={key} isMatch={selector[key] === value}>
+        {key}={value}
+      </Tag>
+    ))}
+  </>
+);
+
+/** `port` is its node port, or 0 if it has none. Without it, the floor has no door to the street. */
+function Worker({ names, port, children }: { names: string[]; port?: number; children: VNode[] }): VNode {
+  const { store } = useView();
+  const [name] = names;
+  const machine = names.length === 1 ? store.table("machine")[name] : undefined;
+  const isOff = Boolean(machine) && machine!.power !== "on";
+  const title = names.length > 1 ? many("{n} worker", "{n} workers", names.length) : name || t("Pending");
+  return (
+    <Floor
+      names={names}
+      isOff={isOff}
+      office={
+        <>
+          {title} {port !== undefined && <code>{machine?.address}</code>}
+        </>
+      }
+    >
+      {port !== undefined && (
+        <span class={styles.door} data-open={(port > 0 && !isOff) || undefined}>
+          <code>{port > 0 && `:${port}`}</code>
+          <Stop end={`door ${name}`} />
+        </span>
+      )}
+      {children}
+    </Floor>
+  );
+}
+
+interface PodsProps {
+  group: Group;
+  service: string;
+  shows: Set<Part>;
+  rate: Rate;
+  isInLesson: boolean;
+}
+
+function Pods({ group: { pods, verdict }, service, shows, rate, isInLesson }: PodsProps): VNode {
+  const { store, explains } = useView();
+  const row: ServiceRow | undefined = store.table("service")[service];
+  const [[pod], selector] = [pods, row?.selector ?? {}];
+  const compared = Object.entries(pod.labels).filter(
+    ([key]) => shows.has("labels") || key in selector || key === "app",
+  );
+  const receivers = (shows.has("replies") && (store.sentRequest as SentRequest | null)?.receivers) || [];
+  const isHere = (receiver: string) => pods.some(({ key }) => key === receiver);
+  const isReached = verdict === "endpoint";
+  const problem =
+    pod.state === "ok"
+      ? isReached && explains && missesPort(row, pod) && t("wrong port")
+      : statusWord(verdict === "unready" && pod.state === "start" ? "unready" : pod.state);
+  const load = !isReached
+    ? "idle"
+    : rate.failed?.overloaded
+      ? "overloaded"
+      : rate.slow >= RATE_MIN
+        ? "busy"
+        : "serving";
+  const color = nameColor(isNamedAfter(pod, service) ? nameOf(service) : pod.app);
+  return (
+    <div class={styles.pods} data-verdict={verdict}>
+      <span>
+        <PodCube pod={pod} count={pods.length} load={load} {...(isInLesson && { color })} />
+        <Stop end={`below ${pod.key}`} />
+      </span>
+      <div>
+        {!shows.has("outside") && <Tags labels={Object.fromEntries(compared)} selector={selector} />}
+        {pods.length === 1 && (store.hasDetails || shows.has("replies")) && (
+          <code>{nameSuffix(pod.name, pod.app)}</code>
+        )}
+        <code>
+          {pods.length === 1 && shows.has("addresses") && pod.ip}
+          {shows.has("ports") && pod.ports.length > 0 && `:${pod.ports.join(",")}`}
+        </code>
+        {problem && <b data-level={pod.state === "bad" || isReached ? "bad" : "warn"}>{problem}</b>}
+        {receivers.some(isHere) && (
+          <span class={styles.replies} role="group" aria-label={t("Request number")} data-replies>
+            {receivers.map((receiver, i) => isHere(receiver) && <b key={i}>{i + 1}</b>)}
+          </span>
+        )}
+      </div>
+    </div>
+  );
+}
