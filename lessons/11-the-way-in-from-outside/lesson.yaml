@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 11
-minutes: 16
+minutes: 14
 picture: way-in
 lab: {scenario: default, adds: ./page.yaml}
 earned: [pod, service, deployment, ingress]
@@ -9,10 +9,22 @@ links:
   - concepts/configuration/secret
   - concepts/services-networking/ingress-controllers
 controls:
+  start:
+    kind: choice
+    options: [/win, /cart, /cart/win, /cart/win/bike]
+    value: 'ingress("prize").exists ? object("Ingress", "prize").spec.rules[0].http.paths[0].path : ""'
+    run: &route
+      - &clear kubectl delete ingress prize --ignore-not-found
+      - kubectl create ingress prize --class=nginx --rule=shop.local{value}'*=page:80'
   path:
     kind: text
-    options: [/win]
-    run: ["sh add-rule.sh {value}"]
+    run: *route
+  type:
+    kind: choice
+    value: 'ingress("prize").exists ? object("Ingress", "prize").spec.rules[0].http.paths[0].pathType : ""'
+    runs:
+      Prefix: [*clear, &prefix kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win*=page:80"]
+      Exact: [*clear, &exact kubectl create ingress prize --class=nginx --rule=shop.local/cart/win=page:80]
   controller:
     kind: switch
     value: deployment("ingress-nginx/ingress-nginx-controller").replicas > 0
@@ -28,8 +40,8 @@ controls:
 
 steps:
   - id: match
-    figures: ["ingress http://shop.local/cart/win/bike plain web cart page"]
-    controls: [path]
+    figures: ["ingress http://shop.local/cart/win/hat plain web cart page"]
+    controls: [start, path]
     do:
       goal: >-
         ["bike", "hat"].all(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-"))
@@ -40,22 +52,43 @@ steps:
         taken: '["shop.local/", "shop.local/cart"].exists(p, p in ingress("prize").paths)'
         missed: 'ingress("prize").exists && !request("http://shop.local/cart/win/bike").pod.startsWith("page-")'
       progress: [narrow]
-      solution: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win*=page:80"]
+      solution: [*prefix]
       also:
         - [kubectl create ingress prize --class=nginx --rule=shop.local/cart/win/bike=page:80 --rule=shop.local/cart/win/hat=page:80]
       half:
         narrow: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win/bike*=page:80"]
-        taken: [sh add-rule.sh /cart]
+        taken: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart*=page:80"]
         missed: [kubectl create ingress prize --class=nginx "--rule=shop.local/win*=page:80"]
-    after: {light: [ingress]}
+    after: {}
+
+  - id: exact
+    figures: ["ingress http://shop.local/cart/win/hat plain web cart page"]
+    controls: [type]
+    predict:
+      right: b
+      outcomes:
+        a: 'request("http://shop.local/cart/win/hat").pod.startsWith("page-")'
+        b: 'request("http://shop.local/cart/win/hat").pod.startsWith("cart-")'
+        c: 'request("http://shop.local/cart/win/hat").pod == ""'
+    do:
+      goal: >-
+        request("http://shop.local/cart/win").pod.startsWith("page-")
+        && !request("http://shop.local/cart/win/7").pod.startsWith("page-")
+      holds: 2s
+      solution: [*clear, *exact]
+      also:
+        - [kubectl delete ingress prize, kubectl create ingress exact --class=nginx --rule=shop.local/cart/win=page:80]
+      half:
+        gone: [*clear]
+    after: {}
 
   - id: home
     start: first
-    figures: ["ingress http://shop.local/cart plain web cart pay page"]
+    figures: ["ingress http://shop.local/raffle/7 plain web page"]
     recall: {first: true, right: b, about: one-name-for-many/replaced/predict}
 
   - id: rule
-    figures: ["ingress http://shop.local/raffle plain web cart pay page"]
+    figures: ["ingress http://shop.local/raffle/7 plain web page"]
     do:
       control: editor raffle.yaml
       line: ___
@@ -64,6 +97,7 @@ steps:
       near:
         class: 'object("Ingress", "raffle").spec.ingressClassName != "nginx"'
         backend: 'ingress("raffle").exists && request("http://shop.local/raffle").code >= 500'
+        exact: 'request("http://shop.local/raffle").pod.startsWith("page-") && request("http://shop.local/raffle/7").pod.startsWith("web-")'
         unmatched: 'ingress("raffle").exists && request("http://shop.local/raffle").pod.startsWith("web-")'
       solution: [kubectl apply -f raffle-right.yaml]
       also:
@@ -71,11 +105,12 @@ steps:
       half:
         class: [kubectl create ingress raffle --class=traefik "--rule=shop.local/raffle*=page:80"]
         backend: [kubectl create ingress raffle --class=nginx "--rule=shop.local/raffle*=raffle:80"]
+        exact: [kubectl create ingress raffle --class=nginx --rule=shop.local/raffle=page:80]
         unmatched: [kubectl create ingress raffle --class=nginx "--rule=raffle.local/raffle*=page:80"]
     after: {light: [service/page]}
 
   - id: own
-    figures: ["ingress http://raffle.local/ ports plain web cart pay page"]
+    figures: ["ingress http://raffle.local/ ports plain page"]
     do:
       control: editor own.yaml
       line: "path: "
@@ -91,30 +126,6 @@ steps:
         path: [kubectl apply -f own.yaml]
         port: [kubectl create ingress own --class=nginx "--rule=raffle.local/*=page:8080"]
     after: {light: [service/page]}
-
-  - id: second
-    figures: ["ingress http://raffle.local/pay/42 ports plain web cart pay page"]
-    do:
-      control: editor paths.yaml
-      line: ___
-      goal: >-
-        ["", "/42", "/43"].all(p, request("http://raffle.local/pay" + p).pod.startsWith("pay-"))
-        && request("http://raffle.local/").pod.startsWith("page-")
-      holds: 2s
-      near:
-        replaced: '!request("http://raffle.local/").pod.startsWith("page-")'
-        backend: 'request("http://raffle.local/pay").code >= 500'
-        narrow: 'request("http://raffle.local/pay/42").pod.startsWith("pay-") && request("http://raffle.local/pay").pod.startsWith("page-")'
-        exact: 'request("http://raffle.local/pay").pod.startsWith("pay-") && request("http://raffle.local/pay/42").pod.startsWith("page-")'
-      solution: [kubectl apply -f paths-right.yaml]
-      also:
-        - [&pay kubectl create ingress pay --class=nginx "--rule=raffle.local/pay*=pay:80"]
-      half:
-        replaced: [kubectl delete ingress own, *pay]
-        backend: [kubectl create ingress pay --class=nginx "--rule=raffle.local/pay*=pay:8080"]
-        narrow: [kubectl create ingress pay --class=nginx "--rule=raffle.local/pay/42*=pay:80"]
-        exact: [kubectl create ingress pay --class=nginx --rule=raffle.local/pay=pay:80]
-    after: {light: [service/pay]}
 
   - id: stop
     figures: ["ingress http://shop.local/cart cart from=web"]
@@ -166,7 +177,7 @@ steps:
 
   - id: summary
     start: stop
-    figures: ["ingress http://shop.local/raffle web cart pay page"]
+    figures: ["ingress http://shop.local/raffle/7 web cart pay page"]
     rule: {about: summary/rule}
 
   - id: your-turn

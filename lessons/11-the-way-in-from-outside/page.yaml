@@ -9,10 +9,6 @@ images:
       /ready: {body: ok, is_health_check: true}
       "ko /*": {title: "자전거 경품 추첨", body: "<p>주문할 때마다 응모권을 드려요.</p>"}
       "/*": {title: "Raffle: win a bicycle!", body: "<p>Every order earns you a ticket.</p>"}
-files:
-  add-rule.sh: |
-    kubectl delete ingress prize --ignore-not-found > /dev/null
-    kubectl create ingress prize --class=nginx "--rule=shop.local$1*=page:80"
 manifests: |
   apiVersion: apps/v1
   kind: Deployment

@@ -3,13 +3,13 @@ kind: Ingress
 metadata:
   name: raffle
 spec:
-  ingressClassName: ___
+  ingressClassName: nginx
   rules:
     - host: ___
       http:
         paths:
           - path: ___
-            pathType: Prefix
+            pathType: ___
             backend:
               service:
                 name: ___

@@ -17,9 +17,12 @@ SUBMIT_BEFORE_THE_NEXT_DRAW = """(field, text) => {
 
 
 def check_a_typed_path_becomes_the_matching_rule(player: CoursePlayer) -> None:
-    path = player.page.get_by_role("combobox", name="Send this path to page")
+    path = player.page.get_by_role("combobox", name="Another path")
+    path.fill("/ㅊㅁㄱㅅ")
+    expect(player.column).to_contain_text("Switch your keyboard to English.")
+    path.fill("/win")
     path.press("Enter")
-    expect(player.column).to_contain_text("Compare the marked rule")
+    expect(player.column).to_contain_text("The link doesn’t start with that path")
 
     path.evaluate(SUBMIT_BEFORE_THE_NEXT_DRAW, "/cart/win")
 
@@ -62,6 +65,6 @@ def test_a_failed_challenge_replays_the_address_that_fails(
     page.get_by_role("button", name="Test my solution").click()
 
     expect(page.locator("#replay")).to_be_visible()
-    expect(page.locator("#place [data-address]")).to_have_text(f"http://{address}{fails}")
-    expect(page.locator("#place [data-page]")).to_have_text("Served by site")
-    expect(page.locator("#place [data-matched]")).to_contain_text("site")
+    expect(page.locator("#place [data-address]")).to_have_text(f"{address}{fails}")
+    expect(page.locator("#place [data-page]")).to_have_text("site responded")
+    expect(page.locator("#place [data-matched] + *")).to_contain_text("site")

@@ -83,17 +83,17 @@ def test_each_of_a_challenges_files_is_a_tab_that_keeps_its_edits(visit: Visit) 
 
 
 def test_a_phones_lever_applies_each_choice_and_keeps_the_picture(visit: Visit) -> None:
-    learner = Learner(visit(**PHONE), "the-way-in-from-outside", at="second/do")
+    learner = Learner(visit(**PHONE), "the-way-in-from-outside", at="rule/do")
     page = learner.page
-    expect(page.get_by_role("list", name="paths.yaml")).to_contain_text("- path: ___")
+    expect(page.get_by_role("list", name="raffle.yaml")).to_contain_text("- host: ___")
     assert learner.visitor.axe_violations() == []
 
-    tap(page, "/pay", "Prefix", "pay", "8080")
+    tap(page, "shop.local", "/raffle", "Prefix", "cart")
     expect(page.locator("#coach")).to_be_in_viewport()
     assert page.locator("#place").bounding_box()["height"] >= 250
-    tap(page, "80")
+    tap(page, "page")
 
-    expect(learner.column).to_have_attribute("data-at", "second/after")
+    expect(learner.column).to_have_attribute("data-at", "rule/after")
 
 
 def test_a_solved_task_shows_its_result_without_the_builder_or_the_instruction(

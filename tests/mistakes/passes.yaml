@@ -75,9 +75,6 @@ valid:
   the-way-in-from-outside/match:
     - kubectl create ingress prize "--rule=shop.local/cart/win*=page:80"
     - kubectl create ingress pirze --class=nginx "--rule=shop.local/cart/win*=page:80"
-  # A second Ingress for the same host works too.
-  the-way-in-from-outside/second:
-    - 'metadata.name: owns'
   # The default target is 80%.
   it-scales-itself/prepare:
     - kubectl autoscale deployment web --min=6 --max=10

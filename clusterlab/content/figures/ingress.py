@@ -1,9 +1,9 @@
 """`ingress [URL] [SERVICE…] [options]`: the ingress controller, its rules, and their Services and pods.
 
-A URL adds a browser and marks the rule that matches its address. `later` works as it does for `browser`. Naming
+A URL adds a customer, who is highlighted as `browser`, and marks the rule that matches its address. `later` works as it does for `browser`. Naming
 Services leaves out the others.
 
-`plain` hides the controller while it's running. `ports` adds the ports of the rules and the Services. `nginx`
+`plain` hides each rule's traffic, and the controller while it's running. `ports` adds the ports of the rules and the Services. `nginx`
 shows the equivalent nginx configuration instead of the Services. `from=WORKLOAD` adds a call from that workload
 to the first Service. `tls=NAME` shows the files NAME.crt and NAME.key and the host's Secret instead of the
 Services.

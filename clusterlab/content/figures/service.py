@@ -1,11 +1,10 @@
 """`service NAME [SOURCE] [options]`: a Service, and the pods that are and aren't its endpoints.
 
 Customers are drawn beside it, unless there's a source. `from=WORKLOAD` draws a call from that workload, and a URL
-draws a browser and the ways in from outside. `outside` draws those without a browser.
+draws one customer, who is highlighted as `browser`, and the ways in from outside. `outside` draws only those.
 
-`labels` compares the selector with the pods' labels, and `ports` compares the target port with their ports.
-Labels take the place of the pods' IP addresses, unless you add `addresses`.
-`nodes` shows each pod's node instead of its IP address. `replies` shows which pods served the latest command's
+`labels` shows all of the pods' labels, `ports` their ports and the Service's, and `addresses` their IP addresses.
+`nodes` keeps the workers' names on a phone. `replies` shows which pods served the latest command's
 requests. `deployment` adds the Deployment with the same name.
 """
 

@@ -13,6 +13,13 @@ export function matchRule(all, host, path) {
   return rules.filter((rule) => rule.host === best && covers(rule, path)).sort((a, b) => rank(b) - rank(a) || (a.created > b.created) - (a.created < b.created))[0];
 }
 
+/** Return the routes whose requests take one of an Ingress's rules. A canary shares those of another Ingress. */
+export function routesInto(store, ingress) {
+  const isCanary = (key) => typeof store.table("ingress")[key]?.canary === "number";
+  const rivals = rulesOf(store).filter((rule) => (isCanary(ingress) ? rule.ingress === ingress : !isCanary(rule.ingress)));
+  return Object.values(store.table("route")).filter((route) => route.gateway === undefined && matchRule(rivals, route.host, route.path)?.ingress === ingress);
+}
+
 export function covers(rule, path) {
   if (rule.path_type === "Exact") return path === rule.path;
   return rule.path_type === "Prefix" ? `${path}/`.startsWith(rule.path.replace(/\/?$/, "/")) : path.startsWith(rule.path);

@@ -68,5 +68,7 @@ export class Camera {
 /** Return whether selecting a thing opens it. The first selection shows its card, where it has one. */
 export function opensOnSelection(store: Store, target: Selection, hasCard: boolean): boolean {
   const isSelected = store.selection?.kind === target.kind && store.selection.key === target.key;
-  return Boolean(closeUpOf(store, target)) && (isSelected || !hasCard || target.kind === "Cluster");
+  // The awning stands for every Ingress, and a card could only show one of them.
+  const isShared = target.kind === "Ingress" && !store.closeUp && Object.keys(store.table("ingress")).length > 1;
+  return Boolean(closeUpOf(store, target)) && (isSelected || isShared || !hasCard || target.kind === "Cluster");
 }

@@ -111,7 +111,7 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
               <Host rule={ofHost[0]} />
               {ofHost.map((rule) => (
                 <Fragment key={idOf(rule)}>
-                  <RuleRow rule={rule} door={door} shows={shows} onSelect={subject && (() => choose(idOf(rule)))} />
+                  <RuleRow rule={rule} door={door} shows={shows} onSelect={subject && idOf(rule) !== idOf(chosen) ? () => choose(idOf(rule)) : undefined} />
                   {!aside && (
                     <Destination service={rule.serviceKey} index={rules.indexOf(rule)} hasPorts={shows.ports} />
                   )}
@@ -193,6 +193,7 @@ interface RuleProps {
   door: Door;
   /** `work` is the controller, and the requests that it handles. */
   shows: { ports: boolean; work: boolean };
+  /** Makes it the rule that the lever changes. Otherwise, selecting it opens its Ingress's card. */
   onSelect?(): void;
 }
 

@@ -34,12 +34,11 @@ def test_a_command_gets_wrong_words_from_the_scene_and_no_order():
     ]
 
 
-def test_a_new_path_is_indented_and_offers_the_labs_other_services_and_ports():
-    [file] = step_pieces("the-way-in-from-outside", "second")
+def test_a_new_path_is_indented_and_offers_the_labs_other_services():
+    [file] = step_pieces("the-way-in-from-outside", "rule")
 
-    assert "/pay" in blanks(file)[" " * 10 + "- path: "]
-    assert {"page", "pay"} <= {*blanks(file)[" " * 16 + "name: "]} <= {"page", "pay", "cart", "web"}
-    assert blanks(file)[" " * 18 + "number: "] == ["80", "8080"]
+    assert "/raffle" in blanks(file)[" " * 10 + "- path: "]
+    assert {"page"} < {*blanks(file)[" " * 16 + "name: "]} <= {"page", "pay", "cart", "web"}
     assert file["applies"]
 
 

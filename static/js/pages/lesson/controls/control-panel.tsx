@@ -192,14 +192,18 @@ function Slider({ controls, control, item, label }: Props): VNode {
 /** Its options are suggestions. */
 function TextField({ controls, control, item, label }: Props): VNode {
   const [text, setText] = useState(controls.entered.get(control.name) ?? control.options[0]?.value ?? "");
+  // Korean words have no loose letters, so these come from typing English with the keyboard set to Korean.
+  const isSlip = /[ㄱ-ㅣ]/.test(text);
   const list = `suggestions-${control.name}`;
 
   function submit(event: Event): void {
     event.preventDefault();
-    if (text.trim()) controls.choose(control, item, text.trim());
+    if (text.trim() && !isSlip) controls.choose(control, item, text.trim());
   }
 
   return (
+    <>
+    {isSlip && <b data-announce data-level="warn">{t("Switch your keyboard to English.")}</b>}
     <form class={styles.text} onSubmit={submit}>
       <input
         value={text}
@@ -219,6 +223,7 @@ function TextField({ controls, control, item, label }: Props): VNode {
         {t("Apply")}
       </Button>
     </form>
+    </>
   );
 }
 

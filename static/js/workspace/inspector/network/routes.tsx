@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { codeList, sentence } from "../../../cluster/sentence.tsx";
 import { splitKey } from "../../../state/commands.js";
+import { routesInto } from "../../../state/ingresses.js";
 import { Icon } from "../../../views/stage/icons.tsx";
 import { many, number, t } from "../../../words.js";
 import { ActionButton, PanelButton } from "../buttons.tsx";
@@ -40,13 +41,6 @@ export function IngressPanel({ kind, id }: Target): VNode {
       backends: rule.service ? [{ key: `${splitKey(id)[0]}/${rule.service}`, exists: true }] : [],
     }));
   const routes = Object.entries(store.table("route"));
-  const own = routes
-    .map(([, route]) => route)
-    .filter((route) =>
-      rules.some(
-        ({ host }) => !host || route.host === host || (host.startsWith("*") && route.host.endsWith(host.slice(1))),
-      ),
-    );
   const unvisited = row.rules
     .map(({ host, path }) => host + path)
     .filter((route) => row.served && PLAIN_ROUTE.test(route) && !store.table("route")[route]);
@@ -56,7 +50,7 @@ export function IngressPanel({ kind, id }: Target): VNode {
       id={id}
       term="ingress"
       icon={<Door />}
-      status={<TrafficStatus routes={own} />}
+      status={<TrafficStatus routes={routesInto(store, id)} />}
       cause={
         <>
           {!row.served && !store.isProtected && (

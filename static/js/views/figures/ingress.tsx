@@ -1,0 +1,1 @@
+export { default, isCloseUp } from "../close-ups/ingress.tsx";

@@ -1,0 +1,1 @@
+export { default, isCloseUp } from "../close-ups/service.tsx";
