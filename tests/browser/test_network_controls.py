@@ -47,7 +47,7 @@ def test_selecting_a_raffle_pod_three_times_wins_its_bicycle(visit: Visit) -> No
 def test_requests_stop_until_a_label_matches_the_selector(visit: Visit) -> None:
     player = open_lesson(visit, "one-name-for-many")
     page = player.page
-    reached = page.locator("[data-from^=service][data-wire=flowing]")
+    reached = page.locator("#place [data-verdict=endpoint]")
     expect(reached).to_have_count(4)
 
     page.get_by_role("button", name="app=test", exact=True).click()

@@ -288,6 +288,22 @@ CASES = {
         has_details=True,
         close_up="deployment of=Deployment:default/web",
     ),
+    "service-of-twelve": Case(
+        [
+            *_deploy(LONG_NAME, 12),
+            f"kubectl expose deployment {LONG_NAME} --port=80",
+            "wait 1m",
+        ],
+        close_up=f"service of=Service:default/{LONG_NAME}",
+    ),
+    "ingress-of-six": Case(
+        [
+            "kubectl create ingress more --class=nginx --rule=shop.local/cart/saved=web:80"
+            f" --rule=partners.shop.local/invoices*={LONG_NAME}:80 --rule=partners.shop.local/*=web:80",
+            "wait 10s",
+        ],
+        close_up="ingress of=Ingress:default/more",
+    ),
     "pod-of-three": Case(
         [*_deploy(LONG_NAME, 1), _patch_pods(LONG_NAME, TWO_HELPERS), "wait 2m"],
         close_up=f"pod {LONG_NAME} volumes",

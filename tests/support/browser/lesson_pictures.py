@@ -13,19 +13,19 @@ Check = Callable[[Page, Show], None]
 REVIEW = "review of the lesson"
 SERVICES = {
     "lost/say": ("[data-end=caller]", "Name not found"),
-    "ready/after": ("[data-phase=unready]", "not ready"),
-    "steer/after": ("[data-kind=Pod] [data-matches]", "app=test"),
+    "ready/after": ("[data-verdict=unready]", "Not ready"),
+    "steer/after": ("[data-verdict=endpoint] [data-match]", "app=test"),
     "kept/after": ("[data-replies]", "12345678"),
     "write/do": ("[data-anchor=pods]", "8080"),
-    "node-port/after": ("[data-address]", "200"),
-    "outage/after": ("[data-page]", "can’t be reached"),
+    "node-port/after": ("[data-page]", "200"),
+    "outage/after": ("[data-page]", "timed out"),
     "balancer/after": ("[data-name=balancer]", "<pending>"),
-    "external-ip/after": ("[data-address]", "200"),
+    "external-ip/after": ("[data-page]", "200"),
 }
 
 BREAKAGES = {
-    "cut off": ("ready/after", "#place [data-phase] b { max-width: 1em; overflow: hidden }"),
-    "overlap": ("ready/after", "#place [data-phase] { display: grid; > * { grid-area: 1 / 1 } }"),
+    "cut off": ("ready/after", "#place [data-verdict] b { max-width: 1em; overflow: hidden }"),
+    "overlap": ("ready/after", "#place [data-verdict] > div { display: grid; > * { grid-area: 1 / 1 } }"),
     "highlight out of view": ("lost/say", "#place .lit { translate: 200vw }"),
     "empty style variable: --lost": ("ready/after", "#place { color: var(--lost) }"),
     "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
@@ -39,9 +39,10 @@ FORWARDING = {
 }
 INGRESS = {
     "match/after": ("[data-matched]", "/cart/win"),
-    "rule/do": ("[data-matched]", "web"),
+    "exact/after": ("[data-verdict=walled]", "Exact"),
+    "rule/do": ("[data-matched] + *", "web"),
     "rule/after": ("[data-matched]", "/raffle"),
-    "stop/after": ("[data-to=door]", "647/s failing"),
+    "stop/after": ("[data-name=controller]", "stopped"),
     "unlisted/after": ("[data-name=browser]", "503"),
     "lock/predict": ("[data-name=browser]", "Not opened yet"),
     "lock/after": ("[data-name=browser]", "Not secure"),
@@ -93,8 +94,8 @@ def check_the_service_figure_shows_each_outcome(page: Page, show: Show) -> None:
         show(position)
         expect(page.locator(f"#place {selector}")).to_contain_text(text)
         if position == "steer/after":
-            endpoint = page.locator("[data-kind=Pod]:has([data-matches])").get_attribute("data-key")
-            expect(page.locator("[data-from^=service]")).to_have_attribute("data-to", str(endpoint))
+            endpoint = page.locator("[data-verdict=endpoint] [data-key]").get_attribute("data-key")
+            expect(page.locator(f"[data-road='{endpoint}']").first).to_be_attached()
             assert axe_violations(page) == []
 
 

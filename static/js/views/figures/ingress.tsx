@@ -1,1 +1,0 @@
-export { default, isCloseUp } from "../close-ups/ingress.tsx";
