@@ -98,6 +98,7 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
         </div>
         <div
           class={styles.rules}
+          style={{ "--rows": rules.length + unrouted.length, "--others": (call || aside ? 3 : 0) + 1.4 * byHost(rules).length }}
           data-anchor="rules"
           data-down={door.isDown || undefined}
           data-alone={Boolean(aside) || undefined}

@@ -115,6 +115,7 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
         </div>
         <Building
           class={styles.building}
+          style={{ "--floors": floors.length || 1, "--others": (call || visit ? 3 : 0) + (shows.has("ports") ? 1.5 : 0) }}
           data-anchor="pods"
           data-offices={shows.has("nodes") || isOutside || undefined}
         >

@@ -7,10 +7,12 @@ import type { Tables } from "../../core/rows.ts";
 const FIGURES: Record<string, (store: Tables, key: string) => string | false | undefined> = {
   Container: () => "layers",
   Deployment: () => "deployment",
+  Ingress: () => "ingress",
   Image: () => "layers",
   Machine: () => "servers systems",
   Node: (store, key) => store.table("machine")[key]?.role === "worker" && "servers systems",
   Pod: () => "pod",
+  Service: (store, key) => key in store.table("service") && "service",
 };
 
 /** Return a thing's close-up, as a row of figures. */
