@@ -129,9 +129,10 @@ export function claimOf(store: Tables, { winner, verdicts, rules, isDown }: Door
   }
   const { path, service } = winner;
   const plain = { claim: t("The {path} rule sends this customer to {service}.", { path, service }) };
-  if (!explains) return plain;
   const deadEnd = describeDeadEnd(store, winner);
-  if (deadEnd) return { claim: deadEnd, level: "bad" };
+  if (deadEnd)
+    return { claim: explains ? deadEnd : t("The {path} rule matches, but the request fails.", { path }), level: "bad" };
+  if (!explains) return plain;
   if (exact) return { claim: t("{exact} is Exact, so this customer gets the {path} rule.", { exact, path }) };
   if (having("newer")) return { claim: t("Two rules have the path {path}, and the older one wins.", { path }) };
   return having("shorter")

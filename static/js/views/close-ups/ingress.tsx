@@ -68,11 +68,12 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
   const shows = { ports: store.hasDetails || words.includes("ports"), work: !words.includes("plain") };
   const called = rules.findIndex(({ serviceKey }) => serviceKey === call?.service);
   const roads: Road[] = [
-    { stops: ENTRY, color: "var(--line2)" },
     ...rules.flatMap((rule, i) => roadsOf(rule, door, aside ? "" : `lane ${i}`, colorOf(store, rule.serviceKey))),
     ...(call
       ? [{ stops: ["call", `lane ${called}`], color: colorOf(store, call.service), isClosed: call.hasFailed }]
       : []),
+    // Everyone shares the street, so it's drawn over the apps' colors.
+    { stops: ENTRY, color: "var(--line2)" },
   ];
   const lever = chosen && (
     <Lever
@@ -98,7 +99,10 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
         </div>
         <div
           class={styles.rules}
-          style={{ "--rows": rules.length + unrouted.length, "--others": (call || aside ? 3 : 0) + 1.4 * byHost(rules).length }}
+          style={{
+            "--rows": rules.length + unrouted.length,
+            "--others": (call || aside ? 3 : 0) + 1.4 * byHost(rules).length,
+          }}
           data-anchor="rules"
           data-down={door.isDown || undefined}
           data-alone={Boolean(aside) || undefined}
@@ -112,7 +116,12 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
               <Host rule={ofHost[0]} />
               {ofHost.map((rule) => (
                 <Fragment key={idOf(rule)}>
-                  <RuleRow rule={rule} door={door} shows={shows} onSelect={subject && idOf(rule) !== idOf(chosen) ? () => choose(idOf(rule)) : undefined} />
+                  <RuleRow
+                    rule={rule}
+                    door={door}
+                    shows={shows}
+                    onSelect={subject && idOf(rule) !== idOf(chosen) ? () => choose(idOf(rule)) : undefined}
+                  />
                   {!aside && (
                     <Destination service={rule.serviceKey} index={rules.indexOf(rule)} hasPorts={shows.ports} />
                   )}

@@ -115,7 +115,10 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
         </div>
         <Building
           class={styles.building}
-          style={{ "--floors": floors.length || 1, "--others": (call || visit ? 3 : 0) + (shows.has("ports") ? 1.5 : 0) }}
+          style={{
+            "--floors": floors.length || 1,
+            "--others": (call || visit ? 3 : 0) + (shows.has("ports") ? 1.5 : 0),
+          }}
           data-anchor="pods"
           data-offices={shows.has("nodes") || isOutside || undefined}
         >
@@ -269,7 +272,7 @@ function Pods({ group: { pods, verdict }, service, shows, rate, isInLesson }: Po
         : "serving";
   const color = nameColor(isNamedAfter(pod, service) ? nameOf(service) : pod.app);
   return (
-    <div class={styles.pods} data-verdict={verdict}>
+    <div class={styles.pods} data-verdict={verdict} data-neighbor={!isNamedAfter(pod, service) || undefined}>
       <span>
         <PodCube pod={pod} count={pods.length} load={load} {...(isInLesson && { color })} />
         <Stop end={`below ${pod.key}`} />

@@ -203,26 +203,30 @@ function TextField({ controls, control, item, label }: Props): VNode {
 
   return (
     <>
-    {isSlip && <b data-announce data-level="warn">{t("Switch your keyboard to English.")}</b>}
-    <form class={styles.text} onSubmit={submit}>
-      <input
-        value={text}
-        list={list}
-        aria-label={label}
-        autocapitalize="off"
-        autocomplete="off"
-        spellcheck={false}
-        onInput={(event) => setText(event.currentTarget.value)}
-      />
-      <datalist id={list}>
-        {control.options.map(({ value }) => (
-          <option key={value} value={value} />
-        ))}
-      </datalist>
-      <Button type="submit" class={styles.push} aria-busy={controls.requested(control, item) !== undefined}>
-        {t("Apply")}
-      </Button>
-    </form>
+      {isSlip && (
+        <b data-announce data-level="warn">
+          {t("Switch your keyboard to English.")}
+        </b>
+      )}
+      <form class={styles.text} onSubmit={submit}>
+        <input
+          value={text}
+          list={list}
+          aria-label={label}
+          autocapitalize="off"
+          autocomplete="off"
+          spellcheck={false}
+          onInput={(event) => setText(event.currentTarget.value)}
+        />
+        <datalist id={list}>
+          {control.options.map(({ value }) => (
+            <option key={value} value={value} />
+          ))}
+        </datalist>
+        <Button type="submit" class={styles.push} aria-busy={controls.requested(control, item) !== undefined}>
+          {t("Apply")}
+        </Button>
+      </form>
     </>
   );
 }
