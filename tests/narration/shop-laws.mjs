@@ -3,6 +3,7 @@
 import { textAt } from "../../static/js/views/stage/model/scene.ts";
 import { RATE_MIN, isDown, judgeSentence, total } from "./claims.mjs";
 import { blocksOf, corrupt } from "./laws.mjs";
+import { NETWORK_LAWS } from "./network-laws.mjs";
 import { LINES, isHeldBack, isListening, isRefused, podsOfApp } from "./speech.mjs";
 
 const PILE_MS = 30_000;
@@ -66,6 +67,7 @@ const sentencesOf = (text) => text.split(/(?<=[.?]) /).map((each) => new Set(eac
 const areAlike = (a, b) => [...a].filter((word) => b.has(word)).length >= REPEATED_SHARE * Math.max(a.size, b.size);
 
 export const SHOP_LAWS = {
+  ...NETWORK_LAWS,
   "served requests walk to the pods that serve them": {
     *check({ scene, truth }) {
       const flows = flowsOf(scene, "served");
