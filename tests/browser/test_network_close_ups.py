@@ -18,7 +18,8 @@ pytestmark = pytest.mark.slow
 def test_a_lever_changes_where_customers_go(
     visit: Visit, thing: str, before: str, choice: str, after: str
 ) -> None:
-    page = visit().open_lab().page
+    visitor = visit()
+    page = visitor.open_lab(visitor.create_lab(paused="")).page
     page.locator(f"#scene {thing}").click()
     page.get_by_role("button", name="Look inside").click()
     expect(page.locator("[data-claim]")).to_contain_text(before)
