@@ -25,7 +25,10 @@ SERVICES = {
 
 BREAKAGES = {
     "cut off": ("ready/after", "#place [data-verdict] b { max-width: 1em; overflow: hidden }"),
-    "overlap": ("ready/after", "#place [data-verdict] > div { display: grid; > * { grid-area: 1 / 1 } }"),
+    "overlap": (
+        "ready/after",
+        "#place [data-verdict] > div { display: grid; > * { grid-area: 1 / 1 } }",
+    ),
     "highlight out of view": ("lost/say", "#place .lit { translate: 200vw }"),
     "empty style variable: --lost": ("ready/after", "#place { color: var(--lost) }"),
     "answer out of view": ("replaced/predict", ".answer { margin-top: 50vh !important }"),
