@@ -110,7 +110,6 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
               key={nodes[0]}
               class={styles.floor}
               names={nodes}
-              data-node={nodes.length === 1 ? nodes[0] : undefined}
               isOff={nodes.every((node) => store.table("machine")[node]?.power === "off")}
               office={nodes.length === 1 ? nodes[0] : many("{n} worker", "{n} workers", nodes.length)}
             >

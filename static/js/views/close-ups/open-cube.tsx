@@ -85,7 +85,8 @@ export function OpenCube({ open, parts, call, isCrowded }: Props & { isCrowded: 
             <Stop end={`${key} fork`} class={styles.fork} />
           </span>
         </span>
-        <Thing names={["address"]} end={`${key} ip`} class={styles.plate} data-none={!pod?.ip || undefined}>
+        <Thing names={["address"]} class={styles.plate} data-none={!pod?.ip || undefined}>
+          <Stop end={`${key} ip`} class={styles.socket} />
           {count > 1 ? (
             t("One IP each")
           ) : (

@@ -54,7 +54,8 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
   const parts: Parts = {
     isLarge: isAlone,
     details: hasDetails,
-    images: has("images") || (isAlone && (Boolean(subject) || !has("volumes", "uptime", "requests", "calls"))),
+    images:
+      hasDetails || has("images") || (isAlone && (Boolean(subject) || !has("volumes", "uptime", "requests", "calls"))),
     ports: hasDetails || has("calls", "outside"),
     volumes: Boolean(subject) || has("volumes"),
     paths: hasDetails || has("volumes"),
