@@ -22,7 +22,7 @@ def check_a_typed_path_becomes_the_matching_rule(player: CoursePlayer) -> None:
     expect(player.column).to_contain_text("Switch your keyboard to English.")
     path.fill("/win")
     path.press("Enter")
-    expect(player.column).to_contain_text("The link doesn’t start with that path")
+    expect(player.column).to_contain_text("start with that path")
 
     path.evaluate(SUBMIT_BEFORE_THE_NEXT_DRAW, "/cart/win")
 

@@ -75,6 +75,10 @@ valid:
   the-way-in-from-outside/match:
     - kubectl create ingress prize "--rule=shop.local/cart/win*=page:80"
     - kubectl create ingress pirze --class=nginx "--rule=shop.local/cart/win*=page:80"
+  the-way-in-from-outside/exact:
+    - kubectl delete ingress prize
+    - kubectl create ingress prize --rule=shop.local/cart/win=page:80
+    - kubectl create ingress pirze --class=nginx --rule=shop.local/cart/win=page:80
   # The default target is 80%.
   it-scales-itself/prepare:
     - kubectl autoscale deployment web --min=6 --max=10
