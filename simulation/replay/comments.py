@@ -1,4 +1,4 @@
-"""Parses the `# title:`, `# show:` and `# choose:` directives in a script's comments."""
+"""Parses the `# title:`, `# show:`, `# zoom:` and `# choose:` directives in a script's comments."""
 
 import re
 from collections.abc import Collection, Iterator
@@ -8,7 +8,7 @@ from simulation.replay.format import Localized
 from simulation.scenarios.script import Script
 
 COMMENT = re.compile(r"#\s*(\w+)(?:\.([\w-]+))?\s*:(.*)")
-NAMES = ("title", "show", "choose")
+NAMES = ("title", "show", "zoom", "choose")
 
 
 def read_comment(script: Script, name: str, place: int = 0) -> Localized:

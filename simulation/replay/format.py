@@ -47,6 +47,8 @@ class Chapter(Recording):
     """Whether the cluster diagram is unchanged after the last step."""
     is_dropped: bool = False
     """Whether the chapter is hidden. It keeps one frame, because the next chapter's deltas depend on it."""
+    close_up: tuple[str, str] | None = None
+    """The kind and the key of the thing whose close-up the chapter shows."""
 
 
 class Replay(msgspec.Struct):

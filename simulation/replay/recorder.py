@@ -28,6 +28,8 @@ CHANGE_MS, COUNTDOWN_MS = 800, 160
 STEP_EVENTS, EVENT_WORK, ROW_WORK = 2_000, 50, 10
 VISIBLE_FIELDS = frames.DIAGRAM_FIELDS | {"door": ("is_open",), "problem": (), "story": ()}
 """A lab counts as idle as long as these tables and fields don't change."""
+TOPICS = ("problems", "inside", "pulled")
+"""The optional tables that the caption and the close-ups read."""
 OMITTED = "…"
 
 
@@ -120,7 +122,7 @@ class ReplayRecorder:
         self._folder = FrameFolder(lab)
         self.secrets.follow(lab.world)
         lab.sessions.on_command = self.secrets.add_command
-        self._folder.subscribe(["problems"])
+        self._folder.subscribe(TOPICS)
         if not is_continuation:
             self._read_at = self._changed_at = self._acted_at = self.due = lab.now
             self._notable_at = lab.now - REAL_TIME

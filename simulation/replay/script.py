@@ -12,6 +12,11 @@ from simulation.scenarios.runner import Snapshot, first_snapshot
 from simulation.scenarios.script import Script, ScriptError, Statement, is_wait, parse_duration
 
 FindFiles = Callable[[str], dict[str, str] | None]
+CLOSE_UP_KINDS = {
+    **dict.fromkeys(("Cluster", "Container", "Image", "Machine", "Node"), False),
+    **dict.fromkeys(("Deployment", "HorizontalPodAutoscaler", "Ingress", "Pod", "Service"), True),
+}
+"""Whether each kind has namespaces. static/js/views/close-ups/subjects.ts chooses its close-up."""
 
 
 def record_script(recorder: ReplayRecorder, script: Script, find_files: FindFiles) -> None:
@@ -49,6 +54,19 @@ def _find_choice(script: Script) -> tuple[int, list[str]]:
     return choice_index, choices
 
 
+def _read_close_up(script: Script, index: int) -> tuple[str, str] | None:
+    """Return the kind and the key that a statement's `# zoom: Service cart` names."""
+    text = read_comment(script, "zoom", index).get("en")
+    if not text:
+        return None
+    kind, _, name = text.partition(" ")
+    if kind not in CLOSE_UP_KINDS or (not name and kind != "Cluster"):
+        kinds = ", ".join(CLOSE_UP_KINDS)
+        problem = f'Write "# zoom: KIND NAME". The kinds are {kinds}'
+        raise ScriptError(script.statements[index].line, problem)
+    return kind, f"default/{name}" if CLOSE_UP_KINDS[kind] and "/" not in name else name
+
+
 def _rename(script: Script, old: str, new: str) -> Script:
     def rename(text: str) -> str:
         return re.sub(rf"{re.escape(old)}(?!\d)", lambda _: new, text)
@@ -76,6 +94,9 @@ class _ScriptPlayer(Player):
             each.line: read_comment(script, "show", index)
             for index, each in enumerate(script.statements)
         }
+        self._close_ups = {
+            each.line: _read_close_up(script, index) for index, each in enumerate(script.statements)
+        }
 
     def record(self) -> None:
         """Play the statements. A caption at the end of the script gets a separate chapter."""
@@ -84,11 +105,12 @@ class _ScriptPlayer(Player):
             self._recorder.begin_chapter(caption=self._closing)
 
     def _echo(self, statement: Statement) -> None:
-        caption = self._captions[statement.line]
+        caption, close_up = self._captions[statement.line], self._close_ups[statement.line]
         self._is_waiting = is_wait(statement.text)
-        if caption or not self._is_waiting:
+        if caption or close_up or not self._is_waiting:
             line = f"{statement.text}\n{statement.stdin}".rstrip()
-            self._recorder.begin_chapter("" if self._is_waiting else line, caption)
+            chapter = self._recorder.begin_chapter("" if self._is_waiting else line, caption)
+            chapter.close_up = close_up
 
     def _record_output(self, line: str) -> None:
         if not self._is_waiting:

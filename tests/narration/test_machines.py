@@ -6,7 +6,7 @@ import subprocess
 import msgspec
 import pytest
 
-from simulation.containers.docker_container import engine_of
+from simulation.containers.docker_container import engine_of, process_of
 from simulation.containers.images.profiles import parse_reference
 from simulation.kube.objects.pod import Pod
 from simulation.projection.frame import FrameFolder
@@ -49,7 +49,7 @@ def truth_of(world, subject):
         host.name: {
             "isOn": host.is_on,
             "vms": sum(e.host == host.name and e.is_on for e in world.machines.values()),
-            "apps": len(host.processes)
+            "apps": sum(process_of(host, e) is not None for e in engine_of(host).containers.values())
             if is_docker
             else len({each.owner for each in host.processes.values()} & users),
         }

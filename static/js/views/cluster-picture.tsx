@@ -3,20 +3,21 @@
 import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { isRunning, type Lab } from "../core/lab.ts";
+import { isRunning, type Lab, type Store } from "../core/lab.ts";
 import { Apps } from "./apps/apps.tsx";
 import { chooseView } from "./choose-view.ts";
 import { Camera, opensOnSelection } from "./close-ups/camera.tsx";
 import styles from "./cluster-picture.module.css";
-import { MachinesView } from "./machines-view.tsx";
-import { type PictureActions, type Target, type View, WHOLE_LAB } from "./stage/view.ts";
+import { type MachinesProps, MachinesView } from "./machines-view.tsx";
+import { type PictureActions, type Target, WHOLE_LAB } from "./stage/view.ts";
 import { Viewport } from "./viewport.ts";
 
 /** A projector's larger text needs this much room. In a smaller window, it would push the workers out of sight. */
 const PROJECTOR_MIN_PX = 1_000;
 
 interface Props {
-  lab: Lab;
+  /** A recorded lab has only a store. */
+  lab: Lab | { store: Store };
   /** Null on the projector, which has no buttons. */
   actions: PictureActions | null;
   view: "nodes" | "apps";
@@ -24,8 +25,10 @@ interface Props {
   explains?: boolean;
   isProjected?: boolean;
   hidesForecasts?: boolean;
+  /** A slide has no way back from a close-up. */
+  isStill?: boolean;
   /** What the stage draws differently, such as its caption's buttons. */
-  stage?: Partial<Omit<View, "store">>;
+  stage?: Partial<Omit<MachinesProps, "store">>;
   /** The names in a task's text. */
   mentioned?: string[];
   /** A problem to scroll to, once. */
@@ -44,8 +47,9 @@ export function ClusterPicture(props: Props): VNode {
   const camera = useRef<Camera>(null);
   const selectOnly = props.actions?.select ?? ((kind, key) => store.select(kind, key));
   // On a projector, only a pod has a card.
+  const hasCard = (kind: string) => Boolean(props.actions) && (!props.isProjected || kind === "Pod");
   const select: PictureActions["select"] = (kind, key = "", byKey) =>
-    kind && !props.stage?.covered && opensOnSelection(store, { kind, key }, !props.isProjected || kind === "Pod")
+    kind && !props.stage?.covered && opensOnSelection(store, { kind, key }, hasCard(kind))
       ? store.openCloseUp({ kind, key })
       : selectOnly(kind, key, byKey);
 
@@ -86,12 +90,12 @@ export function ClusterPicture(props: Props): VNode {
 function draw(
   viewport: Viewport,
   camera: Camera,
-  { lab, actions, view, explains = true, isProjected, hidesForecasts, stage }: Props,
+  { lab, actions, view, explains = true, isProjected, hidesForecasts, isStill, stage }: Props,
   select: PictureActions["select"],
 ): void {
   const { store } = lab;
   // What withholds the cause withholds the levers too, because their choices would give it away.
-  const access = { actions: { select }, explains, hasLevers: Boolean(actions) && explains };
+  const access = { actions: { select }, explains, hasLevers: Boolean(actions) && explains, isRunning: stage?.isRunning, isFollowing: isStill };
   if (!stage?.covered && camera.draw(lab, access)) return;
   const chosen = chooseView(lab, view, Boolean(actions) || explains, camera.prepare(store));
   const { size } = viewport;

@@ -18,7 +18,8 @@ async function settle(root: Element): Promise<void> {
     await nextPaint();
     await document.fonts.ready;
     const awaitsCrowd = root.querySelector("[data-travelers]:not([width])");
-    [html, still] = [root.innerHTML, html === root.innerHTML && !awaitsCrowd ? still + 1 : 0];
+    const isMoving = awaitsCrowd || root.querySelector(".camera-ghost");
+    [html, still] = [root.innerHTML, html === root.innerHTML && !isMoving ? still + 1 : 0];
   }
 }
 

@@ -28,6 +28,7 @@ export interface Chapter extends Recording {
   starts_story?: boolean;
   ends_at_step?: boolean;
   is_dropped?: boolean;
+  close_up?: [kind: string, key: string] | null;
 }
 
 export interface Replay {

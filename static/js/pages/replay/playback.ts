@@ -145,7 +145,11 @@ export class Playback extends FrameCursor {
   /** Cut to a frame of any chapter, and pause there. */
   jump(chapterIndex: number, frame: number): void {
     this.#moments = foldFrames(this.chapters[chapterIndex].frames, this.#starts[chapterIndex]);
+    const { close_up: closeUp, steps } = this.chapters[chapterIndex];
+    const [kind, key = ""] = closeUp ?? [];
     batch(() => {
+      // The viewer's own close-up stays open, unless a chapter needs the picture.
+      if (kind || steps?.length || this.chapter?.close_up) this.store.closeUp = kind ? { kind, key } : null;
       this.chapterIndex = chapterIndex;
       this.seek(frame);
     });

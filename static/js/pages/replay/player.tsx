@@ -4,8 +4,7 @@ import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
 import { PowerButton } from "../../cluster/power-button.tsx";
 import { useSize } from "../../ui/use-size.ts";
-import { MachinesView } from "../../views/machines-view.tsx";
-import { WHOLE_LAB } from "../../views/stage/view.ts";
+import { ClusterPicture } from "../../views/cluster-picture.tsx";
 import { t } from "../../words.js";
 import { viewOf } from "../../workspace/why/step-picture.ts";
 import { ChapterBar } from "./chapter-bar.tsx";
@@ -58,9 +57,7 @@ function Picture({
   isProjected: boolean;
   isStill?: boolean;
 }): VNode {
-  const place = useRef<HTMLDivElement>(null);
-  const size = useSize(place);
-  const { store, choices, step } = playback;
+  const { choices, step } = playback;
   const isChoosing = playback.isChoosing && !isStill;
   const caption = isStill ? undefined : playback.narration.caption;
   const powerButton = (name: string) =>
@@ -68,23 +65,19 @@ function Picture({
     choices.includes(name) && <PowerButton name={name} power="on" onPress={() => playback.choose(name)} />;
   // Traffic keeps flowing at each stop, while a presenter talks.
   const isRunning = playback.isPlaying || !playback.index || stopsOf(playback.chapter).includes(playback.index);
+  const stage = {
+    isRunning,
+    isProjected,
+    powerButton,
+    hasCaption: !isStill,
+    caption: caption && isChoosing ? { ...caption, next: t("Press a power button to choose a node.") } : caption,
+    // While the viewer chooses a node, the power buttons are the only ones.
+    ...((isStill || isChoosing) && { select: undefined }),
+    ...(step && viewOf(step)),
+  };
   return (
-    <div ref={place} class={styles.picture}>
-      {size.width > 0 && (
-        <MachinesView
-          id="scene"
-          store={store}
-          size={size}
-          setup={WHOLE_LAB}
-          explains
-          isRunning={isRunning}
-          isProjected={isProjected}
-          powerButton={powerButton}
-          hasCaption={!isStill}
-          caption={caption && isChoosing ? { ...caption, next: t("Press a power button to choose a node.") } : caption}
-          {...(step && viewOf(step))}
-        />
-      )}
+    <div class={styles.picture}>
+      <ClusterPicture lab={playback} actions={null} view="nodes" isStill={isStill} stage={stage} />
     </div>
   );
 }
