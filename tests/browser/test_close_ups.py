@@ -55,3 +55,16 @@ def test_a_view_only_link_opens_a_close_up_without_its_lever(visit: Visit) -> No
         each.page.get_by_role("button", name="Look inside").click()
         expect(each.page.locator("[data-claim]")).to_contain_text("worker-1’s operating system")
         expect(each.page.locator("[data-lever]")).to_have_count(levers)
+
+
+def test_a_replay_opens_the_close_up_that_its_script_or_its_viewer_chooses(visit: Visit) -> None:
+    visitor = visit()
+    page, claim = visitor.page, visitor.page.locator("[data-claim]")
+    page.goto(f"{visitor.site.url}/replay/ingress")
+
+    page.locator("[data-kind=Node][data-key=worker-1]").click()
+    expect(claim).to_contain_text("worker-1’s operating system")
+    page.keyboard.press("PageDown")
+
+    expect(page.locator("[data-figure=ingress] [data-close-up]")).to_be_visible()
+    expect(page.locator("[data-lever]")).to_have_count(0)

@@ -9,7 +9,7 @@ from simulation.replay import frames, limits
 from simulation.replay.recorder import ReplayRecorder
 from simulation.replay.script import record_script
 from simulation.replay.stories import add_stories
-from simulation.scenarios.script import parse_script
+from simulation.scenarios.script import ScriptError, parse_script
 from tests.support.cases import soak_after
 
 LINES = (
@@ -85,3 +85,11 @@ def test_beyond_a_limit_a_replay_only_lacks_its_steps(monkeypatch, limit):
     monkeypatch.setattr(limits, limit, 0)
     plain, chapters = record("power-off cp-3\nwait 5s")
     assert chapters == plain
+
+
+def test_a_script_chooses_the_close_up_of_its_next_command():
+    _, chapters = record("# zoom: Service cart\nkubectl get svc\nkubectl get pods\n")
+
+    assert [each.close_up for each in chapters] == [None, ("Service", "default/cart"), None]
+    with pytest.raises(ScriptError, match="The kinds are"):
+        record("# zoom: svc cart\nkubectl get svc\n")
