@@ -49,7 +49,9 @@ def truth_of(world, subject):
         host.name: {
             "isOn": host.is_on,
             "vms": sum(e.host == host.name and e.is_on for e in world.machines.values()),
-            "apps": sum(process_of(host, e) is not None for e in engine_of(host).containers.values())
+            "apps": sum(
+                process_of(host, e) is not None for e in engine_of(host).containers.values()
+            )
             if is_docker
             else len({each.owner for each in host.processes.values()} & users),
         }

@@ -95,7 +95,13 @@ function draw(
 ): void {
   const { store } = lab;
   // What withholds the cause withholds the levers too, because their choices would give it away.
-  const access = { actions: { select }, explains, hasLevers: Boolean(actions) && explains, isRunning: stage?.isRunning, isFollowing: isStill };
+  const access = {
+    actions: { select },
+    explains,
+    hasLevers: Boolean(actions) && explains,
+    isRunning: stage?.isRunning,
+    isFollowing: isStill,
+  };
   if (!stage?.covered && camera.draw(lab, access)) return;
   const chosen = chooseView(lab, view, Boolean(actions) || explains, camera.prepare(store));
   const { size } = viewport;
