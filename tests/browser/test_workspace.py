@@ -174,7 +174,7 @@ def test_a_phones_editor_scrolls_to_the_field_that_the_feedback_names(visit):
 
     page.get_by_role("button", name="Apply").tap()
 
-    expect(player.column.locator("#coach")).to_contain_text("Which one belongs")
+    expect(player.column.locator("#coach")).to_contain_text("Compare its port")
     # Applying shows the result at full size.
     expect(editor).to_be_hidden()
     page.get_by_role("button", name="Edit the file").tap()

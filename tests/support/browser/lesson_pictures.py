@@ -24,7 +24,10 @@ SERVICES = {
 }
 
 BREAKAGES = {
-    "cut off": ("ready/after", "#place [data-verdict] b { max-width: 1em; overflow: hidden }"),
+    "cut off": (
+        "ready/after",
+        "#place [data-verdict] b { width: 1em; overflow: hidden; text-wrap: nowrap }",
+    ),
     "overlap": (
         "ready/after",
         "#place [data-verdict] > div { display: grid; > * { grid-area: 1 / 1 } }",
