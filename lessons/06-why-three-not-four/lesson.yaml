@@ -3,7 +3,7 @@ number: 6
 minutes: 13
 picture: three-not-four
 lab: {scenario: default, control_plane: 4}
-figures: [control-plane count]
+figures: [vote]
 earned: [pod, service, worker, control-plane, deployment, quorum, role-leader, vote]
 links:
   - concepts/overview/components
@@ -74,7 +74,7 @@ steps:
     after: {}
 
   - id: revive
-    figures: [stage control-plane members votes deployments web]
+    figures: [vote votes web]
     controls: [power, scale]
     do:
       speed: 4
@@ -94,11 +94,11 @@ steps:
 
   - id: gift
     start: first
-    figures: [control-plane]
+    figures: [vote]
     recall: {first: true, right: b, about: nobody-left-to-decide/dead-worker/run}
 
   - id: cable
-    figures: [control-plane buildings]
+    figures: [vote buildings]
     controls: [cable]
     predict:
       right: c
@@ -123,7 +123,7 @@ steps:
 
   - id: grow
     start: first
-    figures: [control-plane count sizes]
+    figures: [vote sizes]
     explanations: always
     controls: [power, add]
     do:
@@ -153,7 +153,7 @@ steps:
     # In this lab, cp-2 starts as the leader, so the leader is on the smaller side.
     start: new
     lab: {control_plane: 5}
-    figures: [control-plane buildings]
+    figures: [vote buildings]
     controls: [cable-of-five]
     predict:
       right: b
@@ -176,7 +176,7 @@ steps:
     after: {}
 
   - id: ask-a
-    figures: &rivals [stage control-plane members buildings votes deployments web]
+    figures: &rivals [vote buildings votes web]
     explanations: always
     controls: [ask-a]
     do:
@@ -206,7 +206,7 @@ steps:
     after: {}
 
   - id: one-more
-    figures: [control-plane buildings]
+    figures: [vote buildings]
     controls: [power]
     predict:
       right: b
@@ -228,7 +228,7 @@ steps:
     after: {}
 
   - id: reconnect
-    figures: [control-plane buildings]
+    figures: [vote buildings]
     controls: [cable-of-five]
     explanations: always
     do:
@@ -247,11 +247,11 @@ steps:
     after: {}
 
   - id: majority
-    figures: [control-plane buildings sizes]
+    figures: [vote buildings sizes]
     rule: {about: grow/after}
 
   - id: your-turn
-    figures: [control-plane sites]
+    figures: [vote sites]
     explanations: always
     controls: [building, add, remove]
     challenge:
@@ -263,7 +263,7 @@ steps:
     optional: true
     start: new
     lab: {control_plane: 7}
-    figures: [control-plane votes sizes]
+    figures: [vote votes sizes]
     say: {}
     run:
       acts: [power-off cp-5, power-off cp-6, power-off cp-7, kubectl scale deployment web --replicas=7]

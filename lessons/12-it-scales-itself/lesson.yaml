@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 12
-minutes: 20
+minutes: 22
 picture: scales-itself
 lab: {scenario: default, adds: ./sale.yaml}
 figures: [scaling web]
@@ -29,6 +29,13 @@ controls:
     runs:
       "on": [load 300/s http://shop.local/]
       "off": [load 160/s http://shop.local/]
+  metric:
+    kind: choice
+    value: 'objects("hpa").size() == 0 ? "off" : objects("hpa")[0].spec.metrics[0].resource.name'
+    runs:
+      "off": [&no-autoscaler kubectl delete hpa web --ignore-not-found]
+      cpu: [*no-autoscaler, &on-cpu kubectl autoscale deployment web --cpu=50% --min=4 --max=10]
+      memory: [*no-autoscaler, &on-memory kubectl autoscale deployment web --memory=50% --min=4 --max=10]
   viral:
     kind: button
     run: [load 600/s http://shop.local/]
@@ -281,6 +288,58 @@ steps:
       limit: 5m
       speed: 4
       values: {count: 'deployment("gift").replicas'}
+    after: {}
+
+  - id: metric
+    start: first
+    controls: [metric]
+    do:
+      goal: 'objects("hpa").exists(a, a.spec.metrics[0].resource.name == "memory") && autoscaler("web").goal == 50'
+      near:
+        cpu: &follows-cpu 'objects("hpa").exists(a, a.spec.metrics[0].resource.name == "cpu") && autoscaler("web").exists'
+      solution: [*on-memory]
+      also:
+        - [*on-cpu, *no-autoscaler, *on-memory]
+      half:
+        cpu: [*on-cpu]
+    after: {}
+
+  - id: by-memory
+    controls: [show]
+    predict:
+      right: a
+      outcomes:
+        a: 'deployment("web").replicas <= 5'
+        b: 'deployment("web").replicas > 5 && deployment("web").replicas < 10'
+        c: 'deployment("web").replicas >= 10'
+    do:
+      goal: 'asked("shop.local/") >= 290 && asked("shop.local/") <= 340'
+      solution: [*rush]
+      also:
+        - [load 295/s http://shop.local/]
+    run:
+      for: 70s
+      speed: 10
+      values: {used: 'autoscaler("web").used', count: 'deployment("web").replicas'}
+    after: {light: [formula]}
+
+  - id: better
+    controls: [metric]
+    do:
+      goal: *follows-cpu
+      near:
+        gone: 'objects("hpa").size() == 0'
+      progress: [gone]
+      solution: [*no-autoscaler, *on-cpu]
+      also:
+        - [kubectl delete hpa web, kubectl autoscale deploy/web --min 4 --max 10 --cpu 50%]
+      half:
+        gone: [*no-autoscaler]
+    run:
+      until: 'deployment("web").replicas > 4 && deployment("web").ready == deployment("web").replicas'
+      limit: 4m
+      speed: 6
+      values: {count: 'deployment("web").replicas'}
     after: {}
 
   - id: told

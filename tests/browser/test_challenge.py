@@ -177,5 +177,5 @@ def test_the_autoscaling_challenge_sets_its_traffic_in_the_picture(visit: Visit)
 
     page.get_by_role("slider", name="Customers").fill("300")
 
-    expect(page.locator("[data-load]")).to_have_text("300/s")
+    expect(page.locator("[data-rate]")).to_have_text("300/s")
     expect(page.get_by_role("slider")).to_have_count(1)

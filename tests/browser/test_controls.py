@@ -310,7 +310,6 @@ def check_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolera
     learner.advance(180)
     expect(count).to_contain_text("4 of 4 up, can lose 1")
     learner.select("Node", "cp-4")
-    expect(page.locator("[data-tally]")).to_contain_text("needs 3")
     learner.unfold("processes")
     page.locator("#inspector button[data-do=remove-control-plane]").click()
     learner.advance(60)

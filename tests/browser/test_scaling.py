@@ -70,3 +70,21 @@ def test_the_lessons_slider_changes_the_formula(visit: Visit):
     expect(player.column.locator("#coach")).to_contain_text("Raise it a little more")
     expect(page.locator("[data-needed]")).to_have_text("6")
     assert player.visitor.axe_violations() == []
+
+
+def test_a_deployments_close_up_switches_its_autoscaler_on_and_off(visit: Visit):
+    learner = visit().open_lab()
+    page = learner.page
+    claim = page.locator("[data-claim]")
+    learner.select("Deployment", "default/web")
+    page.get_by_role("button", name="Autoscaling").click()
+    expect(claim).to_have_text("With no autoscaler, web stays at 6 pods.")
+
+    page.get_by_role("radio", name="CPU").click()
+    learner.advance_until(page.locator("[data-claim]", has_text="above the target"))
+    page.get_by_role("slider", name="Customers").fill("100")
+    learner.advance_until(page.locator("[data-claim]", has_text="below the target"))
+    assert learner.axe_violations() == []
+
+    page.get_by_role("radio", name="Off").click()
+    learner.advance_until(page.locator("[data-claim]", has_text="With no autoscaler"))

@@ -60,25 +60,6 @@ def read_all(elements: Locator, expression: str) -> list:
     return elements.evaluate_all(f"all => all.map((each) => {expression})")
 
 
-def check_selecting_the_control_plane_opens_it_in_place(learner: Visitor) -> None:
-    stage = learner.page.locator("#scene")
-    title = stage.get_by_role("button", name="Control plane")
-    members = stage.locator("[data-card^=cp-]")
-    expect(members.locator("[data-term=log]")).to_have_count(0)
-
-    title.click()
-
-    expect(title).to_have_attribute("aria-expanded", "true")
-    expect(members).to_contain_text([re.compile(r"term \d")] * 3)
-    expect(members.filter(has_text="Leader")).to_have_count(1)
-    for part in ("[data-committed]", "[data-term=api]", "[data-term=office-kube-scheduler]"):
-        expect(members.filter(has=learner.page.locator(part))).to_have_count(3)
-    expect(stage.locator("[data-tally]")).to_contain_text("3 of 3")
-    assert learner.axe_violations() == []
-    title.press("Enter")
-    expect(members.locator("[data-term=log]")).to_have_count(0)
-
-
 def check_selecting_a_service_marks_its_endpoints(learner: Visitor) -> None:
     marked = learner.page.locator("[data-marks~=related]")
     expect(marked).to_have_count(0)
@@ -199,7 +180,6 @@ def test_a_lesson_without_figures_has_its_control_on_the_stage(visit: Visit) -> 
 def test_a_cluster_is_explored_loses_a_node_and_then_grows(visit: Visit) -> None:
     learner = visit("en", 1280, 630, panels="", bypass_csp=True).open_lab()
     check_the_picture_is_one_tab_stop(learner)
-    check_selecting_the_control_plane_opens_it_in_place(learner)
     check_selecting_a_service_marks_its_endpoints(learner)
     check_pods_are_as_wide_as_their_requests_only_while_one_does_not_fit(learner)
     check_requests_reach_a_pod_stop_at_its_dead_node_and_find_its_replacement(learner)

@@ -77,8 +77,9 @@ def check_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(learne
     expect(tip).to_be_attached()
 
     page.locator("#scene").get_by_role("button", name="Control plane").tap()
-    page.locator("#scene [data-tally]").tap()
+    page.locator("[data-tally] [data-term=quorum]").tap()
     expect(tip).to_contain_text("Quorum")
+    page.get_by_role("button", name="Back to the shop").tap()
     page.locator("[data-opens=story]").tap()
     expect(tip).to_be_hidden()
     page.locator("#play").tap()

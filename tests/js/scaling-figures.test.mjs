@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { describeAssumption } from "../../static/js/cluster/autoscaling.ts";
 import { countRequests, reviewSetup } from "../../static/js/views/figures/report-model.ts";
-import { metricOf, resultOf, statusOf } from "../../static/js/views/figures/scaling-model.ts";
+import { entranceLine, metricOf, resultOf, scalingOf, statusOf, switchLines } from "../../static/js/views/close-ups/scaling-model.ts";
 
 const WORKLOAD = "default/Deployment/shop";
 const storeOf = (tables) => ({ table: (name) => tables[name] ?? {} });
@@ -88,4 +88,19 @@ test("the formula never ends below the minimum", () => {
 test("a formula that differs from the measured usage says why", () => {
   assert.equal(describeAssumption({ ...cpu, measured: 121, used: 60, missing: 0, unready: 6 }),
     "Measured: 121%. 6 pods without metrics count as idle, which makes it 60%.");
+});
+
+test("an app that nobody has visited has a traffic lever, or the command that gives it one", () => {
+  const service = { "default/shop": { ns: "default", name: "shop", ports: [80] } };
+  const ingress = { "default/shop": { served: true, canary: null, rules: [{ host: "my.local", path: "/", service: "shop" }] } };
+  const closed = storeOf({ service });
+
+  assert.equal(scalingOf(storeOf({ service, ingress }), WORKLOAD).route, "my.local/");
+  assert.equal(entranceLine(closed, scalingOf(closed, WORKLOAD)), "kubectl create ingress shop --rule='shop.local/*=shop:80'");
+});
+
+test("switching an autoscaler's metric keeps its range", () => {
+  const { memory } = switchLines({ key: "billing/Deployment/api", wanted: 4, autoscaler: { name: "auto", min: 3, max: 7 } });
+
+  assert.match(memory, /^kubectl delete hpa auto -n billing\nkubectl autoscale deployment api --memory=\d+% --min=3 --max=7 -n billing$/);
 });

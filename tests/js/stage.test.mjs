@@ -133,7 +133,7 @@ test("Details adds reservations, rates, endpoints, terms and the API server", ()
   const scene = sceneOf({ ...lab(SHOP), hasDetails: true });
   assert.deepEqual(wordsOf([scene.rows[1].figures]), ["1.2 of 2 cores reserved, 0 used", "0.5 of 4 GiB"]);
   assert.deepEqual(wordsOf([scene.traffic.services[0].details]), ["60/s", "2 endpoints"]);
-  assert.ok(wordsOf(scene.plane.groups[0].members[0].lines).includes("term 1"));
+  assert.ok(wordsOf(scene.plane.members[0].lines).includes("term 1"));
   assert.deepEqual(wordsOf(scene.plane.api.lines), ["API server", "on 1 node"]);
 });
 
@@ -417,21 +417,21 @@ test("a worker that's only switching to another API server stays quiet", () => {
 
 test("an election's beat marks the candidate and counts its votes", () => {
   const beat = { kind: "replies", timers: { "cp-3": [0.5, 0.2] }, votes: { "cp-2": ["cp-2"] }, ballots: [{ from: "cp-3", to: "cp-2", kind: "yes" }], winner: "" };
-  const { groups: [{ members, tallies }], ballots } = sceneOf({ ...plane(["down", "candidate", "follower"]), beat }).plane;
+  const { members, tallies, ballots } = sceneOf({ ...plane(["down", "candidate", "follower"]), beat }).plane;
   assert.deepEqual(members.map(({ look, timer }) => [look, timer]), [["off", undefined], ["candidate", undefined], [undefined, [0.5, 0.2]]]);
   assert.deepEqual([tallies.map(({ text }) => text), ballots], [["1 of 3 votes, needs 2"], beat.ballots]);
 });
 
 test("a paused election shows no votes before anyone has voted", () => {
-  const store = { ...plane(["down", "follower", "follower"]), selection: { kind: "Cluster", key: "" } };
+  const store = plane(["down", "follower", "follower"]);
   store.table("office").etcd.lost = true;
-  assert.deepEqual(sceneOf(store).plane.groups[0].tallies.map(({ taken }) => taken), [0]);
+  assert.deepEqual(sceneOf(store, { setup: setupOfFigures([["control-plane", "election"]]) }).plane.tallies.map(({ taken }) => taken), [0]);
 });
 
-test("a picture that only counts votes on changes plays no election", () => {
+test("a picture without leaders plays no election", () => {
   const beat = { kind: "requests", timers: {}, votes: {}, ballots: [{ from: "cp-2", to: "cp-3", kind: "request" }], winner: "" };
   const ballots = (option) => sceneOf({ ...plane(["down", "candidate", "follower"]), beat }, { setup: setupOfFigures([["control-plane", option]]) }).plane.ballots.length;
-  assert.deepEqual(["count", "votes", "election"].map(ballots), [0, 0, 1]);
+  assert.deepEqual(["small", "election"].map(ballots), [0, 1]);
 });
 
 test("a request to a crashed pod enters its worker before it's retried", () => {
@@ -442,7 +442,7 @@ test("a request to a crashed pod enters its worker before it's retried", () => {
 test("without a quorum, the tally stays short and the survivor isn't blamed", () => {
   const store = plane(["down", "down", "pre-candidate"], false);
   store.table("machine")["cp-3"].stopped = ["kube-controller-manager"];
-  const [{ members, tallies }] = sceneOf(store).plane.groups;
+  const { members, tallies } = sceneOf(store).plane;
   assert.deepEqual(tallies.map(({ text, level }) => [text, level]), [["1 of 3 votes, needs 2", "bad"]]);
   assert.deepEqual([members[2].level, members[2].lines], [undefined, []]);
 });
@@ -501,16 +501,6 @@ test("a lesson's Deployment is only last seen while the control plane has no pow
   assert.doesNotMatch(count("follower"), /last seen/);
 });
 
-test("the buildings only tint a control plane node that has no power", () => {
-  const level = (fault) => {
-    const store = lab(SHOP);
-    Object.assign(store.table("machine")["cp-1"], fault);
-    return sceneOf(store, { setup: setupOfFigures([["stage", "control-plane", "members", "buildings"]]) }).plane.groups[0].members[0].level;
-  };
-  assert.equal(level({ power: "off" }), "bad");
-  assert.equal(level({ stopped: ["kubelet"] }), undefined);
-});
-
 test("a rollout that keeps the image counts its old pods", () => {
   const store = lab(SHOP);
   store.table("workload")["default/Deployment/web"].updated = 1;
@@ -541,16 +531,6 @@ test("a lesson names a stopped kubelet only while it explains", () => {
     assert.equal(worker(figure, false), JSON.stringify(lessonScene(lab(SHOP), [figure], { explains: false }).rows[0]));
     assert.match(worker(figure, true), /kubelet stopped/);
   }
-});
-
-test("with the cable cut, the Deployments say which building has saved them", () => {
-  const heading = (link) => {
-    const store = withTables(plane(["follower", "follower", "leader", "follower", "follower"], true), { link });
-    return wordsOf([lessonScene(store, ["stage control-plane members buildings deployments"]).heading]);
-  };
-  const cuts = [1, 2].flatMap((a) => [3, 4, 5].map((b) => [`cp-${a}|cp-${b}`, { cut: true }]));
-  assert.deepEqual(heading({}), ["Deployments"]);
-  assert.deepEqual(heading(Object.fromEntries(cuts)), ["Saved in building B"]);
 });
 
 test("requests that find no ingress controller never travel to a Service, in any shape", () => {
@@ -588,7 +568,7 @@ test("the caption explains an autoscaler's decision, unless an outage ended afte
 test("a control plane node that's joining doesn't look broken", () => {
   const store = lab(SHOP);
   store.tables.machine["cp-2"] = { ...store.tables.machine["cp-1"], stopped: ["etcd", "kube-apiserver"], joining: true };
-  const { level, lines } = sceneOf(store).plane.groups[0].members[1];
+  const { level, lines } = sceneOf(store).plane.members[1];
 
   assert.deepEqual([level, wordsOf(lines)], ["warn", ["Joining"]]);
 });

@@ -3,6 +3,8 @@ import { test } from "node:test";
 
 import { connectedVoters } from "../../static/js/core/quorum.ts";
 import { withFacts } from "../../static/js/core/older-frames.ts";
+import { cableLine, resizeLine, voteOf } from "../../static/js/views/close-ups/vote-model.ts";
+import { parse } from "../../static/js/views/figures/parse.ts";
 import { ballotOf, buildingsOf, changeOf } from "../../static/js/views/stage/model/votes.ts";
 
 function storeOf(roles, { since = 0, ...tables } = {}) {
@@ -60,4 +62,37 @@ test("a failed change stays until enough nodes are back", () => {
 
   assert.equal(after(["follower", "down", "down"], false).status, "failed");
   assert.equal(after(["leader", "follower", "down"], true), null);
+});
+
+const CUT = Object.fromEntries([1, 2].flatMap((a) => [3, 4].map((b) => [`cp-${a}|cp-${b}`, { cut: true }])));
+const FOUR = ["follower", "follower", "follower", "follower"];
+
+test("four nodes can lose one, like three", () => {
+  const claim = (roles) => voteOf(storeOf(["leader", ...roles], { office: { etcd: { holder: "cp-1", writes: true } } })).claim.text;
+
+  assert.equal(claim(FOUR.slice(2)), "A change needs 2 of 3 votes, so 1 more node can fail.");
+  assert.equal(claim(FOUR.slice(1)), "A change needs 3 of 4 votes, so 1 more node can fail.");
+});
+
+test("an even split has no majority, whatever was saved before it", () => {
+  const etcd = { writes: false, change: { voters: ["cp-1", "cp-2", "cp-3", "cp-4"], committed: true } };
+  const store = storeOf(FOUR, { link: CUT, office: { etcd }, story: { 1: event("asked", 1, 5) } });
+  const vote = voteOf(store);
+
+  assert.deepEqual([vote.claim.key, vote.change, vote.tallies.map(({ voters }) => voters.length)], ["split", null, [2, 2]]);
+  assert.equal(cableLine(store, vote), "partition cp-1,cp-2 cp-3,cp-4 --heal");
+  assert.doesNotMatch(voteOf(store, { explains: false }).claim.text, /\d/);
+});
+
+test("a smaller control plane gives up a node that's off first", () => {
+  const store = storeOf(FOUR);
+  store.table("machine")["cp-2"].power = "off";
+
+  assert.deepEqual([3, 5].map((size) => resizeLine(store, size)), ["remove-control-plane cp-2", "add-control-plane"]);
+});
+
+test("a lesson's options about the vote draw its close-up", () => {
+  assert.deepEqual(parse(["control-plane count sizes"]), [[["vote", "sizes"]]]);
+  assert.deepEqual(parse(["stage control-plane members buildings votes deployments web"]), [[["vote", "buildings", "votes", "web"]]]);
+  assert.deepEqual(parse(["stage workers control-plane count"]), [[["vote"], ["stage", "workers", "control-plane"]]]);
 });

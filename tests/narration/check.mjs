@@ -9,11 +9,12 @@ import { buildScene } from "../../static/js/views/stage/model/build.ts";
 import { textAt } from "../../static/js/views/stage/model/scene.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
 import { setOpened } from "../../static/js/words.js";
+import { CONTROL_LAWS } from "./control-laws.mjs";
 import { LAWS as PICTURE_LAWS } from "./laws.mjs";
 import { SHOP_LAWS } from "./shop-laws.mjs";
 import { OUTAGE_LAWS, STORY_LAWS } from "./story-laws.mjs";
 
-const LAWS = { ...PICTURE_LAWS, ...SHOP_LAWS, ...STORY_LAWS, ...OUTAGE_LAWS };
+const LAWS = { ...PICTURE_LAWS, ...SHOP_LAWS, ...CONTROL_LAWS, ...STORY_LAWS, ...OUTAGE_LAWS };
 const TURN_MS = 100;
 /** Controllers and proxies take a moment to follow each other, so a violation counts once it's on screen for a second. */
 const FRAMES_MIN = 10;

@@ -58,6 +58,8 @@ SCRIPTS = [
     "shop-v2: kubectl set env deploy/web DB_HOST=nope; wait 20; kubectl delete pod -l app=web; wait 60; watch 1",
     "shop-v2: kubectl delete secret db; wait 60; delete-one db; wait 60; watch 1",
     "default: kubectl cordon worker-1 worker-2 worker-4; wait 60; power-off worker-3; wait 390; watch 1",
+    "default: kubectl autoscale deploy/web --cpu=70% --min=2 --max=10; watch 20; load 100/s http://shop.local/; watch 10",
+    "default: add-control-plane; wait 60; watch 2; cut cp-1 cp-3; cut cp-1 cp-4; cut cp-2 cp-3; cut cp-2 cp-4; watch 5",
     "default: fill-disk worker-3 97%; wait 150; watch 1",
 ]
 WEAKNESS_SCRIPTS = [

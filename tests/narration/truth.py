@@ -75,6 +75,7 @@ def reality(lab):
         "cannotCall": sorted({each.pod for each in traffic.callers.values() if each.errors}),
         "writes": world.has_quorum(),
         "voters": max(len(world.consensus.reachable_members(each)) for each in members),
+        "etcdVoters": list(world.consensus.membership().voters),
         "spare": spare_voters(lab),
         "controller": world.consensus.is_in_quorum(world.controller_manager())
         and world.controller_manager()
@@ -144,6 +145,14 @@ def records(world):
             for each in world.store.list(Deployment)
         },
         "services": [each.metadata.name for each in world.store.list(Service)],
+        "autoscalerSpecs": {
+            each.spec.scale_target_ref.name: {
+                "min": each.spec.min_replicas,
+                "max": each.spec.max_replicas,
+                "target": each.spec.metrics[0]["resource"]["target"]["averageUtilization"],
+            }
+            for each in world.store.list("HorizontalPodAutoscaler")
+        },
         "jobs": [key.rpartition("/")[2] for key in world.store.keys("Job")],
         "grace": world.settings.node_monitor_grace,
         "nodes": list(world.store.keys(Node)),

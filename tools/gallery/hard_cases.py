@@ -203,8 +203,17 @@ CASES = {
             "kubectl scale deployment web --replicas=7",
         ]
     ),
-    "open-control-plane": Case(
-        ["power-off cp-2", "cut cp-1 worker-2", "wait 30s"], selection=("Cluster", "")
+    "vote-of-seven": Case(
+        [
+            *["add-control-plane", "wait 1m"] * 4,
+            "partition cp-1,cp-2,cp-3 cp-4,cp-5,cp-6,cp-7",
+            "wait 30s",
+            "kubectl --server=cp-4:6443 scale deployment web --replicas=7",
+        ],
+        close_up="vote of=Cluster:",
+    ),
+    "vote-details": Case(
+        ["power-off cp-2", "wait 30s"], has_details=True, close_up="vote of=Cluster:"
     ),
     "details": Case(has_details=True),
     "details-dead-node": Case(["power-off worker-3", "wait 25s"], has_details=True),
@@ -282,6 +291,16 @@ CASES = {
             "wait 1m",
         ],
         close_up=f"deployment of=Deployment:default/{LONG_NAME}",
+    ),
+    "autoscaler-crowded": Case(
+        [
+            *_deploy(LONG_NAME, 14, "cpu=200m"),
+            f"kubectl expose deployment {LONG_NAME} --port=80",
+            f"kubectl autoscale deployment {LONG_NAME} --cpu=50% --min=14 --max=20",
+            "wait 1m",
+        ],
+        has_details=True,
+        close_up=f"scaling of=HorizontalPodAutoscaler:default/{LONG_NAME}",
     ),
     "deployment-details": Case(
         ["kubectl scale deployment web --replicas=14", "power-off worker-3", "wait 20s"],

@@ -49,6 +49,7 @@ NAMES = (
     "traffic",
     "usage",
     "volumes",
+    "vote",
     "workers",
     "zones",
 )

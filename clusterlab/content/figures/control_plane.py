@@ -5,12 +5,9 @@
 - `kubelets`: each worker's kubelet, with `paths`, while explanations are shown.
 - `api`: the API server, with `small` or `paths`.
 - `taints`: each node's free CPU, its taints and the pods on it.
-- `count`: how many nodes can vote, against the quorum.
-- `votes`: the latest kubectl command, and which nodes voted for it.
 - `election`: the leader, and who voted for whom.
-- `buildings`: the nodes in two buildings, with the cable between them and a count for each.
-- `sites`: three buildings, for the nodes with the label `pool=a`, `pool=b` or `pool=c`.
-- `sizes`: a table of how many nodes a control plane can lose, up to its current size.
+
+The options `count`, `votes`, `buildings`, `sites` and `sizes` draw the figure `vote` instead.
 
 Naming a node that doesn't exist yet, such as `cp-5`, keeps a place for it.
 

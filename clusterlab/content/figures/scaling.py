@@ -1,6 +1,6 @@
-"""`scaling DEPLOYMENT [slider]`: its traffic, a bar for each pod's usage, and its autoscaler's formula.
+"""`scaling DEPLOYMENT [slider]`: an autoscaler's close-up, with a gauge for each pod's usage, and the formula.
 
-The bars show the metric that the autoscaler follows, or CPU if there's no autoscaler. `control: load ROUTE` turns
+The gauges show the metric that the autoscaler follows, or CPU if there's no autoscaler. `control: load ROUTE` turns
 the traffic into a slider for a task, and `slider` does so for a whole step. `light` can also name `formula`.
 """
 

@@ -5,12 +5,14 @@ import type { Tables } from "../../core/rows.ts";
 
 /** By the kind of the selection. Each returns a figure's name, or nothing if this object has no close-up. */
 const FIGURES: Record<string, (store: Tables, key: string) => string | false | undefined> = {
+  Cluster: (store) => "etcd" in store.table("quorum") && "vote",
   Container: () => "layers",
   Deployment: () => "deployment",
   Ingress: () => "ingress",
+  HorizontalPodAutoscaler: () => "scaling",
   Image: () => "layers",
   Machine: () => "servers systems",
-  Node: (store, key) => store.table("machine")[key]?.role === "worker" && "servers systems",
+  Node: (store, key) => ({ worker: "servers systems", "control-plane": "vote" })[store.table("machine")[key]?.role],
   Pod: () => "pod",
   Service: (store, key) => key in store.table("service") && "service",
 };

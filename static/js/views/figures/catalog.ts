@@ -33,7 +33,7 @@ export const CATALOG: Record<string, () => Promise<Figure>> = {
   report: () => import("./report.tsx"),
   room: () => import("./room.tsx"),
   routing: () => import("./routing.tsx"),
-  scaling: () => import("./scaling.tsx"),
+  scaling: () => import("../close-ups/scaling.tsx"),
   secret: () => import("./secret.tsx"),
   security: () => import("./security.tsx"),
   servers: () => import("../close-ups/machine.tsx"),
@@ -43,5 +43,6 @@ export const CATALOG: Record<string, () => Promise<Figure>> = {
   statefulset: () => import("./statefulset.tsx"),
   usage: () => import("./usage.tsx"),
   volumes: () => import("./volumes.tsx"),
+  vote: () => import("../close-ups/vote.tsx"),
   zones: () => import("./zones.tsx"),
 };

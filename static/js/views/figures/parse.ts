@@ -1,6 +1,7 @@
 // Reads a step's rows of figures. Some layers of `stage` are drawn by figures that bring their own workers.
 
 import { LAYERS } from "../stage/view.ts";
+import { separateVote } from "./vote-options.ts";
 
 const FIGURE_OF_LAYER = new Map([
   ["placement", "placement"],
@@ -57,7 +58,9 @@ function mergeWorkers(rows: string[][][]): string[][][] {
 /** Return each row's figures, each as a name and its arguments. */
 export function parse(rows: string[]): string[][][] {
   const parsed = mergeWorkers(
-    rows.map((row) => row.split("|").flatMap((figure) => separateLayers(figure.trim().split(/\s+/)))),
+    rows.map((row) =>
+      row.split("|").flatMap((figure) => separateVote(figure.trim().split(/\s+/)).flatMap(separateLayers)),
+    ),
   );
   const hasWorkers = parsed.flat().some(([name]) => [...FIGURE_OF_LAYER.values()].includes(name));
   const isRepeat = ([name, ...words]: string[]) =>

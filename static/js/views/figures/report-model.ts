@@ -2,10 +2,9 @@
 
 import type { AutoscalerRow, Rows, Tables } from "../../core/rows.ts";
 import { causeWord } from "../../state/causes.js";
-import { scalingOf } from "../../state/scaling.js";
 import { many, t } from "../../words.js";
 import { sum } from "../stage/model/scene.ts";
-import type { Scaling } from "./scaling-model.ts";
+import { scalingOf } from "../close-ups/scaling-model.ts";
 
 /** Count the requests since the lab opened. `causes` holds pairs of a cause and a count, the largest first. `rps` is the current rate. */
 export function countRequests(store: Tables, now: number) {
@@ -45,7 +44,7 @@ export function explainCause(cause: string): string {
 
 /** Describe a Deployment's replicas, their spread and its autoscaler, each with advice if it led to lost requests. */
 export function reviewSetup(store: Tables, name: string, { causes }: { causes: [string, number][] }) {
-  const { autoscaler, pods } = scalingOf(store, name) as Scaling;
+  const { autoscaler, pods } = scalingOf(store, `default/Deployment/${name}`);
   const wanted = store.table("workload")[`default/Deployment/${name}`]?.wanted ?? 0;
   const nodes = new Set(pods.map(([, pod]) => pod.node).filter(Boolean)).size;
   const had = (...names: string[]) => causes.some(([cause]) => names.includes(cause));

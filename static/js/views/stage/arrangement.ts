@@ -86,9 +86,7 @@ function chooseFontPx(scene: Scene, size: Size, isProjected: boolean): number {
   const { rows, plane } = scene;
   const isPlaneAlone = plane && !hasWorkers(scene);
   const width = isPlaneAlone
-    ? plane.groups.length > 1
-      ? 38
-      : 26
+    ? 26
     : Math.max(44, isProjected ? widthOf(scene, "tight") + 4 : widthOf(scene, "wide") + 2);
   const height = isPlaneAlone ? 17 : captionHeight(scene) + WORKER_EM.full * (scene.isFleet || rows.length > 3 ? 4 : 3);
   const { min, max } = isProjected

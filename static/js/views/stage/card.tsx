@@ -8,7 +8,7 @@ import { Gauge, Lines, thingProps } from "./parts.tsx";
 import type { View } from "./view.ts";
 
 export function CardView({ view, card, ...rest }: { view: View; card: Card } & BoxProps): VNode {
-  const { key, lines, gauge, table } = card;
+  const { key, lines, gauge } = card;
   const props = { ...thingProps(view, card), ...rest };
   return (
     <Box
@@ -21,20 +21,6 @@ export function CardView({ view, card, ...rest }: { view: View; card: Card } & B
     >
       <Lines view={view} lines={lines} />
       {gauge && <Gauge view={view} share={gauge} />}
-      {table && (
-        <table>
-          <tbody>
-            {table.map(([heading, ...cells]) => (
-              <tr key={heading}>
-                <th scope="row">{heading}</th>
-                {cells.map((cell, i) => (
-                  <td key={i}>{cell}</td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
     </Box>
   );
 }

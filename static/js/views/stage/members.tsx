@@ -2,23 +2,25 @@
 
 import type { VNode } from "preact";
 import { Box } from "../../cluster/box.tsx";
-import { CardView } from "./card.tsx";
 import { Crown } from "./icons.tsx";
 import styles from "./members.module.css";
-import type { Group, Member, Plane, Tally } from "./model/scene.ts";
+import type { Member, Plane, Tally } from "./model/scene.ts";
 import { highlightProps, isSelected, keepSelection, Lines, Power, selectProps } from "./parts.tsx";
 import type { View } from "./view.ts";
 
 export function Members({ view, plane }: { view: View; plane: Plane }): VNode | null {
-  const { groups, cable } = plane;
-  if (plane.hasDragControl) return <div class={styles.sites}>{view.dragControl?.()}</div>;
-  if (!groups.length) return null;
-  const [first, ...others] = groups.map((group) => <GroupView key={group.key} view={view} group={group} />);
+  const { members, tallies } = plane;
+  if (!members.length) return null;
   return (
-    <div class={styles.groups} data-open={plane.isOpen || undefined} data-listed={plane.isListed || undefined}>
-      {first}
-      {cable && <CardView view={view} card={cable} class={styles.cable} onSelect={view.toggleCable} />}
-      {others}
+    <div class={styles.members} data-open={plane.isOpen || undefined} data-listed={plane.isListed || undefined}>
+      <div class={styles.ring} data-ring>
+        {members.map((member, i) => (
+          <MemberView key={member.key} view={view} member={member} place={placeInRing(i, members.length)} />
+        ))}
+      </div>
+      {tallies.map((tally, i) => (
+        <Seats key={i} tally={tally} />
+      ))}
     </div>
   );
 }
@@ -35,22 +37,6 @@ function placeInRing(index: number, count: number): Record<string, string | numb
     "--side": index < pairs ? "start" : "end",
     "--inset": Number(isInset),
   };
-}
-
-function GroupView({ view, group: { key, heading, level, members, tallies } }: { view: View; group: Group }): VNode {
-  return (
-    <div class={styles.group} data-building={heading && key} data-level={level || undefined}>
-      {heading && <Lines view={view} lines={[heading]} />}
-      <div class={styles.ring} data-ring>
-        {members.map((member, i) => (
-          <MemberView key={member.key} view={view} member={member} place={placeInRing(i, members.length)} />
-        ))}
-      </div>
-      {tallies.map((tally, i) => (
-        <Seats key={i} tally={tally} />
-      ))}
-    </div>
-  );
 }
 
 function MemberView({

@@ -78,9 +78,17 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
 }
 
 /** Several ballots would cover each other, so only the first of each kind has words. Rounds that can never end stay quiet beside the workers. */
-function Ballots({ plane: { ballots, groups }, ends, isQuiet }: { plane: Plane; ends: Ends; isQuiet: boolean }): VNode {
+function Ballots({
+  plane: { ballots, members },
+  ends,
+  isQuiet,
+}: {
+  plane: Plane;
+  ends: Ends;
+  isQuiet: boolean;
+}): VNode {
   const words = { request: t("Vote for me?"), yes: t("Yes"), no: t("No") };
-  const all = groups.flatMap(({ members }) => members.flatMap(({ key }) => ends[`member ${key}`] ?? []));
+  const all = members.flatMap(({ key }) => ends[`member ${key}`] ?? []);
   const middle = all.reduce((total, { y }) => total + y, 0) / all.length;
   const sorted = ballots.toSorted((a, b) => Number(a.isLost) - Number(b.isLost));
   return (

@@ -29,9 +29,6 @@ export function PlaneView({
   view: View;
   scene: Scene;
 }): VNode {
-  const { select } = view;
-  const opens = Boolean(plane && select) && has(view, "leaders");
-  const isOpen = opens && isSelected(view, plane!.title);
   return (
     <div
       class={classes(styles.part, plane && styles.plane)}
@@ -43,15 +40,7 @@ export function PlaneView({
       data-short={(rows.length > 0 && !queue && !has(view, "heartbeats")) || undefined}
       data-electing={plane?.isElecting || undefined}
     >
-      {plane && (
-        <CardView
-          view={view}
-          card={plane.title}
-          class={styles.title}
-          {...(opens && { isSelected: false, "aria-expanded": isOpen })}
-          {...(isOpen && { onSelect: () => select!(null) })}
-        />
-      )}
+      {plane && <CardView view={view} card={plane.title} class={styles.title} />}
       {plane && <Members view={view} plane={plane} />}
       <Tags view={view} tags={cables} />
       {plane?.api && <CardView view={view} card={plane.api} class={styles.api} />}

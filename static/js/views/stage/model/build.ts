@@ -47,7 +47,7 @@ export function buildScene(given: View): Scene {
     plane: control?.plane,
     cards: [...vacancies, ...(control?.cards ?? []), ...(setup.cards?.(view) ?? [])],
     speech: control && speaks ? speechOf(view) : undefined,
-    cables: has(view, "members") && !has(view, "buildings") ? cableTags(view, isBetweenMembers) : [],
+    cables: has(view, "members") ? cableTags(view, isBetweenMembers) : [],
     caption:
       !has(view, "caption") || view.hasCaption === false
         ? undefined

@@ -10,7 +10,7 @@ import { quorumOf } from "../../../core/quorum.ts";
 import { t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { type Member, present, type Span } from "./scene.ts";
-import { ballotOf, type Change } from "./votes.ts";
+import { ballotOf } from "./votes.ts";
 
 const LOG_ENTRIES = 6;
 
@@ -44,18 +44,17 @@ function pausedTimers(view: View): ElectionBeat["timers"] {
     : {};
 }
 
-export function memberOf(view: View, name: string, change: Change | null, election?: ElectionBeat): Member {
+export function memberOf(view: View, name: string, election?: ElectionBeat): Member {
   const { store } = view;
   const { power } = store.table("machine")[name];
   const member = store.table("member")[name];
   const real = faultOf(store, name);
-  const isLeader = member?.role === "leader" && has(view, "leaders", "election", "buildings");
-  const fault = real && !(has(view, "symptoms", "buildings") && power === "on") ? real : null;
+  const isLeader = member?.role === "leader" && has(view, "leaders", "election");
+  const fault = real && !(has(view, "symptoms") && power === "on") ? real : null;
   const status: Span | false =
     power !== "off" &&
     (fault ||
       (!member?.votes && { text: t("Joining"), term: "role-learner" }) ||
-      (Boolean(change?.voters.includes(name)) && { text: `✓ ${t("Saved")}`, level: "ok" }) ||
       (isLeader && has(view, "leaders") && !has(view, "etcd") && { text: t("etcd leader"), term: "office-etcd" }));
   const hasLog = Boolean(member) && power === "on" && has(view, "etcd", "details");
   return {
@@ -94,7 +93,7 @@ export function leaseHolder(view: View, process: "kube-scheduler" | "kube-contro
 }
 
 /** Every node runs each component, but only the scheduler and the controller manager that hold a lease are active. */
-function etcdLines(store: Tables, name: string): Span[][] {
+export function etcdLines(store: Tables, name: string): Span[][] {
   const { role, term } = store.table("member")[name];
   const ballot = ballotOf(store, name);
   const components = Object.entries({ "kube-apiserver": t("API server"), etcd: "etcd", ...processWords() }).map(

@@ -8,27 +8,14 @@ import { connectedVoters, quorumOf } from "../../../core/quorum.ts";
 import { many, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { isRunning, memberOf, spareMember } from "./members.ts";
-import { type Card, type Group, type Plane, present, type Span, type Tally } from "./scene.ts";
-import { ballotOf, buildingsOf, type Change, changeOf, sitesOf } from "./votes.ts";
+import { type Card, type Member, type Plane, present, type Span, type Tally } from "./scene.ts";
+import { ballotOf, type Change, changeOf } from "./votes.ts";
 import { isMemberName } from "./workers.ts";
 
 /** A command's error soon gives its room back. */
 const FAILURE_SHOWN_MS = 30_000;
 
-/** Return whether the viewer has opened the control plane, by selecting it or one of its nodes. */
-function isInspected(view: View): boolean {
-  const { selection } = view.store;
-  return (
-    has(view, "leaders") &&
-    (selection?.kind === "Cluster" || (selection?.kind === "Node" && selection.key in view.store.table("member")))
-  );
-}
-
-export function buildPlane(given: View): { plane: Plane; cards: Card[] } {
-  const view: View =
-    isInspected(given) && !isElection(given.store.beat)
-      ? { ...given, setup: { ...given.setup, layers: [...given.setup.layers, "etcd", "count"] } }
-      : given;
+export function buildPlane(view: View): { plane: Plane; cards: Card[] } {
   const { store } = view;
   const isBlocked = !quorumOf(store).has;
   const change = changeOf(store);
@@ -37,28 +24,28 @@ export function buildPlane(given: View): { plane: Plane; cards: Card[] } {
     has(view, "api", "recovery") &&
     change?.status !== "accepted" &&
     store.readAt - (change?.at ?? 0) < FAILURE_SHOWN_MS;
-  const showsChange = has(view, "votes") || (change && (has(view, "etcd") || hasFailed));
-  const { groups, cable } = groupsOf(view, has(view, "votes") ? change : null);
+  const showsChange = change && (has(view, "etcd") || hasFailed);
+  const members = membersOf(view);
+  const tallies = members.length ? talliesOf(view, namesOf(store).members) : [];
   const plane: Plane = {
     isBlocked,
-    groups,
-    cable,
-    isOpen: groups.some(({ tallies, heading }) => tallies.length || heading) || Boolean(electionOf(view)),
+    members,
+    tallies,
+    isOpen: tallies.length > 0 || Boolean(electionOf(view)),
     isElecting: Boolean(electionOf(view)) && !isBlocked,
     ballots: electionOf(view)?.ballots ?? [],
     isListed: has(view, "etcd"),
-    links: has(view, "etcd", "sites") ? [] : groups.flatMap((group) => linksOf(store, group)),
+    links: has(view, "etcd") ? [] : linksOf(store, members),
     title: titleCard(view),
     api: has(view, "api") ? apiCard(view) : undefined,
-    hasDragControl: has(view, "sites") && Boolean(view.dragControl?.()),
   };
-  return { plane, cards: present(showsChange && changeCard(change), has(view, "sizes") && sizesCard(store)) };
+  return { plane, cards: present(showsChange && changeCard(change)) };
 }
 
 /** Return the election that's playing, in a picture whose viewer knows about leaders. */
 function electionOf(view: View) {
   const { beat } = view.store;
-  return isElection(beat) && has(view, "members") && has(view, "leaders", "election", "buildings") && !has(view, "etcd")
+  return isElection(beat) && has(view, "members") && has(view, "leaders", "election") && !has(view, "etcd")
     ? beat
     : undefined;
 }
@@ -72,8 +59,7 @@ function verdictOf(view: View, names: string[]): Span {
     return { text: t("powered off"), level: "bad" };
   if (!hasQuorum || voters.length < quorum)
     return { text: has(view, "recovery") ? t("No quorum") : t("Can’t accept changes"), level: "bad", term: "quorum" };
-  const isElecting =
-    has(view, "leaders", "election", "buildings") && !voters.includes(store.table("office").etcd?.holder);
+  const isElecting = has(view, "leaders", "election") && !voters.includes(store.table("office").etcd?.holder);
   return isElecting ? { text: t("No leader yet"), level: "warn" } : { text: t("Accepting changes"), level: "ok" };
 }
 
@@ -89,10 +75,7 @@ function titleCard(view: View): Card {
     look: "detail",
     term: "quorum",
   };
-  const status =
-    verdict.level !== "ok" || (has(view, "count", "votes", "sites") && !has(view, "etcd"))
-      ? verdict
-      : has(view, "details", "etcd") && count;
+  const status = verdict.level !== "ok" ? verdict : has(view, "details", "etcd") && count;
   return {
     key: "plane",
     names: ["control-plane"],
@@ -101,7 +84,7 @@ function titleCard(view: View): Card {
     lines: [
       present<Span>(
         { text: has(view, "basics") ? t("Kubernetes") : t("Control plane"), look: "title", term: "control-plane" },
-        !has(view, "buildings") && status,
+        status,
       ),
     ],
   };
@@ -124,51 +107,14 @@ function apiCard(view: View): Card {
   };
 }
 
-function groupsOf(view: View, change: Change | null): Pick<Plane, "groups" | "cable"> {
+function membersOf(view: View): Member[] {
   const {
     store,
     setup: { machines = [] },
   } = view;
-  const { members } = namesOf(store);
-  if (!has(view, "members")) return { groups: [] };
-  const group = (key: string, names: string[]): Group => ({
-    key,
-    members: names.map((name) => memberOf(view, name, change, electionOf(view))),
-    tallies: talliesOf(view, names, change),
-  });
-  const title = (text: string): Span => ({ text, look: "title" });
-  if (has(view, "buildings")) {
-    const { sides, isCut } = buildingsOf(store);
-    return {
-      groups: sides.map((names, side) => {
-        const verdict = verdictOf(view, names);
-        return {
-          ...group("AB"[side], names),
-          level: verdict.level,
-          heading: [title(t("Building {name}", { name: "AB"[side] })), verdict],
-        };
-      }),
-      cable: {
-        key: "cable",
-        term: "cable",
-        look: "bare",
-        level: isCut ? "bad" : "",
-        lines: present<Span[]>([{ text: t("Cable") }], isCut && [{ text: t("cut"), level: "bad" }]),
-      },
-    };
-  }
-  if (has(view, "sites")) {
-    const sites = sitesOf(store).filter(([site, names]) => site || names.length);
-    return {
-      groups: sites.map(([site, names]) => ({
-        ...group(site, names),
-        heading: [title(site ? t("Building {name}", { name: site.toUpperCase() }) : t("No building"))],
-      })),
-    };
-  }
-  const all = group("all", members);
+  if (!has(view, "members")) return [];
   const spares = machines.filter((name) => isMemberName(name) && !store.table("machine")[name]).map(spareMember);
-  return { groups: [{ ...all, members: [...all.members, ...spares] }] };
+  return [...namesOf(store).members.map((name) => memberOf(view, name, electionOf(view))), ...spares];
 }
 
 const neighborsOf = (names: string[]): string[][] =>
@@ -177,7 +123,7 @@ const neighborsOf = (names: string[]): string[][] =>
     .slice(0, names.length > 2 ? undefined : Math.max(0, names.length - 1));
 
 /** Each node is linked to its two neighbors in the ring. The ring closes again around nodes that are off. */
-function linksOf(store: Tables, { members }: Group): Plane["links"] {
+function linksOf(store: Tables, members: Member[]): Plane["links"] {
   const names = members.map(({ key }) => key).filter((name) => store.table("machine")[name]);
   const running = names.filter((name) => store.table("machine")[name].power === "on");
   const pairs = new Map([...neighborsOf(names), ...neighborsOf(running)].map((pair) => [pair.toSorted().join(), pair]));
@@ -189,7 +135,7 @@ function linksOf(store: Tables, { members }: Group): Plane["links"] {
 }
 
 /** Count each candidate's votes during an election, and otherwise the nodes that could vote. */
-function talliesOf(view: View, names: string[], change: Change | null): Tally[] {
+function talliesOf(view: View, names: string[]): Tally[] {
   const { store } = view;
   const { all, quorum, has: hasQuorum } = quorumOf(store);
   const tally = (n: number, level: Tally["level"], candidate = ""): Tally => {
@@ -214,22 +160,12 @@ function talliesOf(view: View, names: string[], change: Change | null): Tally[] 
   // Without a majority, one round follows another, so the tally holds still.
   if (candidates.length && (connected >= quorum || has(view, "election")))
     return candidates.map(([name, voters]) => tally(voters.length, level, candidates.length > 1 ? name : ""));
-  if (
-    (countsBallots && has(view, "election", "count")) ||
-    (electionOf(view) && connected >= quorum && !has(view, "buildings", "count", "votes"))
-  )
-    return [tally(0, level)];
-  const voters = has(view, "buildings")
-    ? []
-    : (change?.voters.filter((name) => store.table("member")[name]?.votes) ?? []);
-  return has(view, "count", "votes", "buildings") || (has(view, "leaders") && !hasQuorum)
-    ? [tally(voters.length || connected, level)]
-    : [];
+  if (has(view, "election") || (electionOf(view) && connected >= quorum)) return [tally(0, level)];
+  return has(view, "leaders") && !hasQuorum ? [tally(connected, level)] : [];
 }
 
-function changeCard(change: Change | null): Card {
+function changeCard(change: Change): Card {
   const title: Span = { text: t("Latest change"), look: "title" };
-  if (!change) return { key: "change", look: "vacant", lines: [[{ text: t("No change requested") }]] };
   const status: Span = {
     waiting: { text: t("Waiting for votes…"), level: "warn" as const },
     accepted: { text: `✓ ${t("Accepted")}`, level: "ok" as const },
@@ -241,20 +177,6 @@ function changeCard(change: Change | null): Card {
     lines: [
       present(!change.error && title, status, change.error && { text: change.error }),
       [{ text: change.command, look: "code" }],
-    ],
-  };
-}
-
-function sizesCard(store: Tables): Card {
-  const counts = Array.from({ length: quorumOf(store).all }, (_, index) => index + 1);
-  const needed = (count: number) => Math.floor(count / 2) + 1;
-  return {
-    key: "sizes",
-    lines: [],
-    table: [
-      [t("Control plane nodes"), ...counts],
-      [t("Votes needed"), ...counts.map(needed)],
-      [t("Nodes it can lose"), ...counts.map((count) => count - needed(count))],
     ],
   };
 }

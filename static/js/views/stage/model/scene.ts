@@ -44,8 +44,6 @@ export interface Card extends Thing {
   look?: "bare" | "vacant" | "timer";
   /** Draws a bar that's this full. */
   gauge?(now: number): number;
-  /** Rows with a heading each. The last column stands out. */
-  table?: (string | number)[][];
 }
 
 /** A small label on a worker. */
@@ -157,15 +155,6 @@ export interface Tally {
   level: Level;
 }
 
-/** Control plane nodes that are drawn together. */
-export interface Group {
-  key: string;
-  heading?: Span[];
-  level?: Level;
-  members: Member[];
-  tallies: Tally[];
-}
-
 export interface Plane {
   title: Card;
   isBlocked: boolean;
@@ -176,15 +165,12 @@ export interface Plane {
   /** Each node lists its components. */
   isListed: boolean;
   api?: Card;
-  groups: Group[];
+  members: Member[];
+  tallies: Tally[];
   /** The connections between neighboring nodes. */
   links: { from: string; to: string; isDown: boolean }[];
   /** The votes and the requests for votes that are on their way. */
   ballots: Ballot[];
-  /** The cable between two buildings. */
-  cable?: Card;
-  /** The lesson's control for moving nodes replaces the groups. */
-  hasDragControl: boolean;
 }
 
 /** A "stale" pod is listed as ready, but may not be. A "surge" pod is one more than the workload wants. */

@@ -3,14 +3,13 @@
 import { appColor } from "../../../cluster/color.ts";
 import { isProxy, scalableWorkloads, stalePods } from "../../../cluster/inventory.ts";
 import type { AutoscalerRow, PodRow, WorkloadRow } from "../../../core/rows.ts";
-import { connectedVoters, quorumOf } from "../../../core/quorum.ts";
+import { quorumOf } from "../../../core/quorum.ts";
 import { many, number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { leaseHolder } from "./members.ts";
 import { isFinished } from "./pods.ts";
 import { type Card, present, type Span, type Workload } from "./scene.ts";
 import { sharedProtections } from "./stalls.ts";
-import { buildingsOf } from "./votes.ts";
 
 export function buildWorkloads(view: View): { heading: Span[]; workloads: Workload[]; vacancies: Card[] } {
   const {
@@ -31,18 +30,9 @@ export function buildWorkloads(view: View): { heading: Span[]; workloads: Worklo
     : { text: t("Workloads"), term: "workload" };
   const heading =
     has(view, "control-plane") && !has(view, "basics")
-      ? present(majoritySide(view) ?? title, leaseHolder(view, "kube-controller-manager"))
+      ? present(title, leaseHolder(view, "kube-controller-manager"))
       : [];
   return { heading, workloads: rows.map(([key, row]) => workloadOf(view, key, row)), vacancies: present(vacancy) };
-}
-
-/** While the cable is cut, only the building with a quorum has the current numbers. */
-function majoritySide(view: View): Span | undefined {
-  if (!has(view, "buildings")) return undefined;
-  const { store } = view;
-  const { sides, isCut } = buildingsOf(store);
-  const side = sides.findIndex((names) => connectedVoters(store, names).length >= quorumOf(store).quorum);
-  return isCut && side >= 0 ? { text: t("Saved in building {name}", { name: "AB"[side] }), term: "quorum" } : undefined;
 }
 
 function workloadOf(view: View, key: string, row: WorkloadRow): Workload {

@@ -1,10 +1,10 @@
 // The customers' panel, and the controls for their traffic.
 
 import type { VNode } from "preact";
-import { Outcome } from "../../../cluster/outcome.tsx";
+import { entrancesOf, ingressCommand } from "../../../cluster/entrances.ts";
 import type { Rows } from "../../../core/rows.ts";
 import { failureWords, sumFlows } from "../../../state/calls.js";
-import { Slider, useDraggedValue } from "../../../ui/slider.tsx";
+import { TrafficLever } from "../../../views/close-ups/traffic-lever.tsx";
 import { Customer } from "../../../views/stage/icons.tsx";
 import { number, t } from "../../../words.js";
 import { ActionButton, Buttons, PanelButton } from "../buttons.tsx";
@@ -12,7 +12,6 @@ import { useInspector } from "../context.ts";
 import { Emblem, Panel } from "../panel.tsx";
 import { Fold, Hint, Row, Section, Status } from "../parts.tsx";
 
-const SLIDER_MAX_RPS = 1_000;
 /** The traffic that a new route starts with. One small pod can handle it. */
 export const FIRST_RPS = 20;
 
@@ -22,7 +21,9 @@ interface Props {
 }
 
 export function CustomersPanel(): VNode {
-  const routes = Object.entries(useInspector().store.table("route"));
+  const { store } = useInspector();
+  const routes = Object.entries(store.table("route"));
+  const names = entrancesOf(store).map(([route]) => route);
   return (
     <Panel
       title={t("Customers")}
@@ -36,7 +37,7 @@ export function CustomersPanel(): VNode {
       status={<TrafficStatus routes={routes.map(([, route]) => route)} />}
       actions={
         <>
-          <OpenApp url={routes[0] && `http://${routes[0][0]}`} />
+          <OpenApp url={names[0] && `http://${names[0]}`} />
           <FollowRequest request={{}} />
         </>
       }
@@ -44,8 +45,33 @@ export function CustomersPanel(): VNode {
         "Customers are outside the cluster. Their requests reach a load balancer, which passes them to an ingress controller.",
       )}
     >
-      <Rates routes={routes} />
+      <Rates routes={routes} names={names} />
+      {!names.length && <Entrances />}
     </Panel>
+  );
+}
+
+/** Without a rule that leads to an app, customers have nowhere to go. */
+function Entrances(): VNode {
+  const { store } = useInspector();
+  const services = Object.entries(store.table("service")).filter(([, row]) => !row.system && row.endpoints?.length);
+  return (
+    <>
+      <Hint>{t("Customers need an Ingress rule that leads to your app’s Service.")}</Hint>
+      <Buttons>
+        {services.map(([key, row]) => {
+          const argv = ingressCommand(row);
+          return (
+            <ActionButton
+              key={key}
+              label={t("Add an Ingress for {name}", { name: row.name })}
+              command={argv.join(" ")}
+              body={{ do: "kubectl", argv, files: {} }}
+            />
+          );
+        })}
+      </Buttons>
+    </>
   );
 }
 
@@ -80,16 +106,21 @@ export function FollowRequest({ request }: { request?: { url?: string; from?: st
 export function TrafficFold({ routes }: { routes: [string, Rows["route"]][] }): VNode | null {
   return routes.length ? (
     <Fold name="traffic" title={t("Customer traffic")}>
-      <Rates routes={routes} />
+      <Rates routes={routes} names={routes.map(([name]) => name)} />
     </Fold>
   ) : null;
 }
 
-function Rates({ routes }: { routes: [string, Rows["route"]][] }): VNode {
+/** `names` may also have routes that nobody has visited yet. */
+function Rates({ routes, names }: { routes: [string, Rows["route"]][]; names: string[] }): VNode {
+  const { store, actions } = useInspector();
   return (
     <>
-      {routes.map(([name, route]) => (
-        <Rate key={name} name={name} route={route} />
+      {names.map((name) => (
+        <div key={name} data-route={name}>
+          <Row>{name}</Row>
+          <TrafficLever store={store} route={name} send={(command, place) => actions.command(command, place)} />
+        </div>
       ))}
       {routes.length > 0 && (
         <Fold name="patterns" title={t("Load patterns")}>
@@ -103,32 +134,6 @@ function Rates({ routes }: { routes: [string, Rows["route"]][] }): VNode {
 }
 
 const load = (route: string, rps: number, keeps: boolean) => ({ do: "load", route, rps, ...(keeps && { keeps }) });
-
-function Rate({ name, route }: Props): VNode {
-  const { store, actions } = useInspector();
-  const rps = route.rps / 1000;
-  const place = `load ${name}`;
-  const [shown, move] = useDraggedValue(rps, (value) => actions.command(load(name, value, route.keeps), place));
-  return (
-    <div>
-      <Row>
-        <span>{name}</span>
-        <b data-rate>{t("{n}/s", { n: number(rps) })}</b>
-      </Row>
-      <Slider
-        value={shown}
-        onMove={move}
-        min={0}
-        max={Math.max(SLIDER_MAX_RPS, rps)}
-        step={10}
-        disabled={!store.mayCommand}
-        aria-label={t("Requests to {name}", { name })}
-        aria-valuetext={t("{n}/s", { n: number(shown) })}
-      />
-      <Outcome store={store} place={place} />
-    </div>
-  );
-}
 
 function Patterns({ name, route: { rps: milliRps, keeps } }: Props): VNode {
   const rps = milliRps / 1000;

@@ -4,13 +4,23 @@ import { Fragment, type VNode } from "preact";
 import { describeAssumption } from "../../../cluster/autoscaling.ts";
 import type { AutoscalerRow, MetricSum } from "../../../core/rows.ts";
 import { clock, t } from "../../../words.js";
+import { Buttons, PanelButton } from "../buttons.tsx";
 import { useInspector } from "../context.ts";
 import { Hint, Section } from "../parts.tsx";
 
 export function Autoscaler({ workload }: { workload: string }): VNode | null {
   const { store } = useInspector();
   const row = Object.values(store.table("autoscaler")).find((each) => each.workload === workload);
-  if (!row) return null;
+  const [ns, kind, app] = workload.split("/");
+  const key = `${ns}/${row?.name ?? app}`;
+  const opener = kind === "Deployment" && store.selection?.kind === kind && (
+    <Buttons>
+      <PanelButton onClick={() => store.openCloseUp({ kind: "HorizontalPodAutoscaler", key })}>
+        {t("Autoscaling")}
+      </PanelButton>
+    </Buttons>
+  );
+  if (!row) return opener || null;
   const { name, min, max, sums, next_at: nextAt } = row;
   return (
     <Section title={t("Autoscaler {name}: {min} to {max} pods", { name, min, max })} term="autoscaler" data-autoscaler>
@@ -29,6 +39,7 @@ export function Autoscaler({ workload }: { workload: string }): VNode | null {
             n: Math.max(0, Math.ceil((nextAt - store.now()) / 1000)),
           })}
       </Hint>
+      {opener}
     </Section>
   );
 }

@@ -1,0 +1,336 @@
+// An autoscaler: each pod's usage against the target, and the number of pods that follows from it.
+
+import type { ComponentChildren, VNode } from "preact";
+import { useRef } from "preact/hooks";
+import { describeAssumption } from "../../cluster/autoscaling.ts";
+import { appColor } from "../../cluster/color.ts";
+import { statusWord } from "../../cluster/status.ts";
+import { namesOf } from "../../state/names.js";
+import { t } from "../../words.js";
+import { Thing } from "../figures/kit/parts.tsx";
+import { healthAt, rateAt } from "../figures/kit/traffic.tsx";
+import { type FigureProps, type KeyedPod, nameOf, percent, useView } from "../figures/kit/view.ts";
+import { Icon } from "../stage/icons.tsx";
+import { Board, Cube, PodCube, Signpost } from "./kit/art.tsx";
+import { Frame } from "./kit/frame.tsx";
+import { Lever, useLevers } from "./kit/lever.tsx";
+import { Office } from "./kit/office.tsx";
+import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
+import {
+  claimOf,
+  decimal,
+  entranceLine,
+  type Metric,
+  metricOf,
+  resultOf,
+  type Scaling,
+  scalingOf,
+  statusOf,
+  switchLines,
+  TOLERANCE,
+  workloadOf,
+} from "./scaling-model.ts";
+import styles from "./scaling.module.css";
+import { subjectOf } from "./subjects.ts";
+import { TrafficLever } from "./traffic-lever.tsx";
+
+export const isCloseUp = true;
+
+/** Further pods are only counted. */
+const GAUGES_MAX = 12;
+const SLOTS_MAX = 24;
+/** A lesson's traffic stays low, so its lever is coarser and shorter. */
+const LESSON_RANGE = { max: 600, step: 20 };
+/** The gauges end at the first of these that holds every pod's usage, as a share of its request or of twice the target. */
+const TOPS = [1.25, 1.5, 2, 3];
+
+export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
+  const { store, explains } = useView();
+  const subject = subjectOf(words);
+  // Switching an autoscaler off deletes the subject, and its workload stays.
+  const found = useRef<Record<string, string>>({}).current;
+  const key = subject ? (found[subject.key] ??= workloadOf(store, subject)) : `default/Deployment/${words[0]}`;
+  const scaling = scalingOf(store, key);
+  const { autoscaler, pods, rate, service } = scaling;
+  const metric = metricOf(scaling);
+  const claim = claimOf(store, scaling, metric, explains);
+  const color = appColor(store, { ns: key.split("/")[0], app: nameOf(key), system: false });
+  const shown = pods.slice(0, GAUGES_MAX).map(([key, pod]) => ({ ...pod, key }));
+  const usageOf = (pod: KeyedPod) => (pod.state === "ok" ? metric.usageOf(pod.key, pod) : null);
+  const highest = Math.max(metric.target * (1 + TOLERANCE), ...shown.map((pod) => usageOf(pod) ?? 0));
+  const top = metric.full * (TOPS.find((each) => each * metric.full >= highest) ?? TOPS.at(-1)!);
+  const missing = Math.max(0, Math.min(scaling.needed, GAUGES_MAX) - pods.length);
+  const rooms = [...new Set(shown.map(({ node }) => node))].toSorted((a, b) =>
+    a && b ? a.localeCompare(b, "en", { numeric: true }) : b.length - a.length,
+  );
+  const { level, trouble } = service ? healthAt(store, service) : { level: "", trouble: "" };
+  const roads = shown.flatMap(({ key }): Road[] => {
+    const rps = (rate?.pods.find(([pod]) => pod === key)?.[1] ?? 0) / 1000;
+    return rps ? [{ stops: [STREET, `aisle ${key}`, key], color, rate: rps }] : [];
+  });
+  if (level === "bad") roads.push({ stops: [STREET, "gate"], color, rate: rateAt(store, service).errors, fails: true });
+  const spoken = shown.map((pod) => (usageOf(pod) === null ? statusWord(pod.state) : metric.format(usageOf(pod)!)));
+  return (
+    <Frame
+      part="office"
+      claim={claim.text}
+      level={claim.level}
+      spoken={`${metric.caption}: ${spoken.join(", ")}.`}
+      lever={<Levers scaling={scaling} isLesson={!subject} hasSlider={words.includes("slider")} />}
+    >
+      <div
+        class={styles.scene}
+        data-failing={level === "bad" || undefined}
+        style={{ "--app": color, "--columns": Math.max(1, shown.length + missing), "--target": metric.target / top }}
+      >
+        {autoscaler && (!subject || store.hasDetails) && <Formula scaling={scaling} metric={metric} />}
+        <Roads roads={roads} class={styles.shop}>
+          <div class={styles.street}>
+            <Stop end="gate" class={styles.gate} />
+            {service && (
+              <Signpost name={nameOf(service)} names={[`service/${nameOf(service)}`]} class={styles.sign}>
+                {trouble && <b data-level={level}>{trouble}</b>}
+              </Signpost>
+            )}
+          </div>
+          {rooms.map((node) => {
+            const here = shown.filter((pod) => pod.node === node);
+            return (
+              <Room key={node} name={node || "Pending"} count={here.length} isOpen={!node}>
+                {here.map((pod) => (
+                  <Gauge
+                    key={pod.key}
+                    pod={pod}
+                    usage={usageOf(pod)}
+                    top={top}
+                    metric={metric}
+                    isFailing={level === "bad"}
+                  />
+                ))}
+              </Room>
+            );
+          })}
+          {missing > 0 && pods.length > 0 && (
+            <Room name={t("needed")} count={missing} isOpen>
+              {Array.from({ length: missing }, (_, i) => (
+                <div key={i} class={styles.column} data-missing>
+                  <div class={styles.gauge} />
+                  <svg viewBox="0 0 24 24" aria-hidden="true">
+                    <path d="M2 7.5 7 2.5h15v15l-5 5H2zh15v15m0-15 5-5" />
+                  </svg>
+                </div>
+              ))}
+            </Room>
+          )}
+          {!pods.length && scaling.wanted > 0 && <Average scaling={scaling} metric={metric} top={top} />}
+          {pods.length > shown.length && <b class={styles.more}>+{pods.length - shown.length}</b>}
+          <div class={styles.lines}>
+            {metric.isPercent && claim.key !== "no-request" && (
+              <p data-line-of="request" style={{ bottom: percent(metric.full / top) }}>
+                <span data-term="requests">{metric.request}</span>
+              </p>
+            )}
+            {metric.target > 0 && (
+              <p data-line-of="target" style={{ "--band": (2 * TOLERANCE * metric.target) / top }}>
+                <span>
+                  {t("target")} {metric.format(metric.target)}
+                </span>
+              </p>
+            )}
+          </div>
+        </Roads>
+        <Desk scaling={scaling} metric={metric} />
+      </div>
+    </Frame>
+  );
+}
+
+/** A worker, with the pods that it runs. One that `isOpen` has no building. */
+function Room(props: { name: string; count: number; isOpen: boolean; children: ComponentChildren }): VNode {
+  const isOff = useView().store.table("machine")[props.name]?.power === "off";
+  return (
+    <div
+      class={styles.room}
+      style={{ flexGrow: props.count + 0.3 }}
+      data-open={props.isOpen || undefined}
+      data-off={isOff || undefined}
+    >
+      <small>
+        <span>{props.name}</span>
+      </small>
+      {props.children}
+    </div>
+  );
+}
+
+function Tube({ usage, top, text }: { usage: number | null; top: number; text: string }): VNode {
+  return (
+    <div class={styles.gauge} style={{ "--usage": Math.min(1, (usage ?? 0) / top) }}>
+      <i />
+      <b data-word={text.length > 5 || undefined}>{text}</b>
+    </div>
+  );
+}
+
+function Gauge(props: { pod: KeyedPod; usage: number | null; top: number; metric: Metric; isFailing: boolean }): VNode {
+  const { store } = useView();
+  const { pod, usage, top, metric } = props;
+  const text = pod.state !== "ok" ? statusWord(pod.state) : usage === null ? "?" : metric.format(usage);
+  // A pod that stays within its request has nothing to worry about.
+  const isBusy = pod.cpu > 0 && pod.cpu_now > pod.cpu;
+  return (
+    <div class={styles.column}>
+      <Tube usage={usage} top={top} text={pod.node ? text : ""} />
+      <PodCube
+        pod={pod}
+        load={!isBusy ? "serving" : props.isFailing ? "overloaded" : "busy"}
+        names={[...namesOf(store, "Pod", pod.key), ...(pod.node ? [] : ["queue"])]}
+        onSelect={undefined}
+      >
+        <Stop end={`aisle ${pod.key}`} class={styles.aisle} />
+      </PodCube>
+    </div>
+  );
+}
+
+/** A large lab doesn't list its pods, so one gauge stands for all of them. */
+function Average({ scaling, metric, top }: { scaling: Scaling; metric: Metric; top: number }): VNode {
+  const usage = metric.sum && !metric.sum.trouble ? metric.fromSum(metric.sum.measured) : null;
+  return (
+    <Room name={t("average")} count={1} isOpen={false}>
+      <div class={styles.column}>
+        <Tube usage={usage} top={top} text={usage === null ? "?" : metric.format(usage)} />
+        <Cube count={scaling.wanted} />
+      </div>
+    </Room>
+  );
+}
+
+/** The autoscaler, and the Deployment whose number it sets. */
+function Desk({ scaling: { key, autoscaler, wanted, ready }, metric }: { scaling: Scaling; metric: Metric }): VNode {
+  const { sum, format, formatSum = format } = metric;
+  const { min = 0, max = wanted } = autoscaler ?? {};
+  const count = Math.max(max, wanted);
+  const slotOf = (i: number) => (i < Math.min(ready, wanted) ? "up" : i < wanted ? "wanted" : "free");
+  return (
+    <Office class={styles.office}>
+      <Thing class={styles.reading} data-term="autoscaler" data-off={!autoscaler || undefined}>
+        <b>
+          <Icon name="autoscaler" /> {t("Autoscaler")}
+        </b>
+        {autoscaler ? (
+          <span>
+            {t("average")} <b data-average>{sum && !sum.trouble ? formatSum(metric.fromSum(sum.measured)) : "?"}</b>
+          </span>
+        ) : (
+          <span>{t("Off")}</span>
+        )}
+        {autoscaler && (
+          <Wait heldUntil={autoscaler.held_until} isHeld={(sum?.replicas ?? wanted) < wanted && wanted > min} />
+        )}
+      </Thing>
+      <Board names={[`deployment/${nameOf(key)}`]} class={styles.workload}>
+        <span>
+          <b>{nameOf(key)}</b> <span data-term="replicas">replicas</span> <b data-wanted>{wanted}</b>
+        </span>
+        {count <= SLOTS_MAX && (
+          <span class={styles.slots} aria-hidden="true">
+            {Array.from({ length: count }, (_, i) => (
+              <i key={i} data-slot={slotOf(i)} data-least={i < min || undefined} />
+            ))}
+          </span>
+        )}
+        {autoscaler && (
+          <span class={styles.range}>
+            <span>{t("min {n}", { n: min })}</span> <span>{t("max {n}", { n: max })}</span>
+          </span>
+        )}
+      </Board>
+    </Office>
+  );
+}
+
+function Wait({ heldUntil, isHeld }: { heldUntil: number | null; isHeld: boolean }): VNode | null {
+  const view = useView();
+  const seconds = isHeld && heldUntil ? Math.ceil((heldUntil - view.now) / 1000) : 0;
+  const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+  return seconds > 0 ? <small>{t("scales down in {time}", { time })}</small> : null;
+}
+
+function Formula({ scaling, metric }: { scaling: Scaling; metric: Metric }): VNode {
+  const { store } = useView();
+  const { sum, label, format, formatSum = format, fromSum } = metric;
+  const result = sum && !sum.trouble && resultOf(sum, scaling.autoscaler!.min);
+  const term = (value: string | number, caption: string) => (
+    <span>
+      <b>{value}</b> <small>{caption}</small>
+    </span>
+  );
+  return (
+    <Thing names={["formula"]} class={styles.formula}>
+      {result && (
+        <div>
+          {term(sum.pods, t("pods"))}×{term(formatSum(fromSum(sum.used)), label)}÷
+          {term(formatSum(fromSum(sum.target)), t("target"))}=
+          {result.adjustment && <>{term(decimal(sum.exact), result.adjustment)}→</>}
+          <span>
+            <b data-needed>{result.replicas}</b> <small>{t("needed")}</small>
+          </span>
+        </div>
+      )}
+      <p>
+        {result && store.hasDetails && sum.used !== sum.measured ? (
+          describeAssumption(sum)
+        ) : (
+          <Status scaling={scaling} metric={metric} />
+        )}
+      </p>
+    </Thing>
+  );
+}
+
+function Status({ scaling, metric }: { scaling: Scaling; metric: Metric }): VNode {
+  const { now, explains } = useView();
+  return <>{statusOf(scaling, metric.sum, now, explains)}</>;
+}
+
+/** A lesson has its traffic lever while a task highlights the customers. */
+function Levers({ scaling, isLesson, hasSlider }: { scaling: Scaling; isLesson: boolean; hasSlider: boolean }): VNode {
+  const view = useView();
+  const { store, light } = view;
+  const levers = useLevers();
+  const lab = levers ?? (isLesson && (hasSlider || light.includes("users")) ? view.lab : null);
+  const { route, rate, autoscaler } = scaling;
+  const [lines, entrance] = [switchLines(scaling), entranceLine(store, scaling)];
+  const metrics = [...(autoscaler?.live ?? []), ...(autoscaler?.sums ?? [])].map(({ metric }) => metric);
+  const follows = (name: string) => metrics.length > 0 && metrics.every((metric) => metric === name);
+  return (
+    <div class={styles.levers} data-name="users">
+      {route && lab ? (
+        <TrafficLever
+          store={store}
+          route={route}
+          label={t("Customers")}
+          range={isLesson ? LESSON_RANGE : undefined}
+          send={(command, place) => lab.press(command, place)}
+        />
+      ) : rate ? (
+        <span>
+          {t("Customers")} <b data-rate>{t("{n}/s", { n: Math.round(rate.rps / 1000) })}</b>
+        </span>
+      ) : (
+        entrance && (
+          <Lever label={t("Customers")} isMomentary choices={[{ label: t("Add an Ingress"), line: entrance }]} />
+        )
+      )}
+      <Lever
+        label={t("Autoscaler")}
+        choices={[
+          { label: t("Off"), line: lines.off, isOn: !autoscaler },
+          { label: "CPU", line: lines.cpu, isOn: follows("cpu") },
+          { label: t("Memory"), line: lines.memory, isOn: follows("memory") },
+        ]}
+      />
+    </div>
+  );
+}
