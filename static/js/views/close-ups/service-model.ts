@@ -129,8 +129,7 @@ export function claimOf(store: Tables, key: string, explains: boolean): Claim {
 
 /** Say how a Service's type lets customers in from outside. */
 export function claimFromOutside({ name, type, node_ports: [port], external_ip: address }: ServiceRow): Claim {
-  if (type === "LoadBalancer" && address)
-    return { claim: t("The load balancer at {address} leads to the nodes.", { address }) };
+  if (type === "LoadBalancer" && address) return { claim: t("The load balancer leads to the nodes.") };
   if (type === "LoadBalancer") return { claim: t("{name} is waiting for its load balancer.", { name }) };
   if (port) return { claim: t("Port {port} of every node leads to {name}.", { port: String(port), name }) };
   return { claim: t("No port on the nodes leads to {name}.", { name }) };
