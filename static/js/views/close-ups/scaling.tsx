@@ -44,6 +44,11 @@ const LESSON_RANGE = { max: 600, step: 20 };
 /** The gauges end at the first of these that holds every pod's usage, as a share of its request or of twice the target. */
 const TOPS = [1.25, 1.5, 2, 3];
 
+/** A longer name doesn't fit on the signpost. The office still spells out the app's. */
+const SIGN_LENGTH_MAX = 5;
+
+const signOf = (name: string): string => (name.length > SIGN_LENGTH_MAX ? t("Service") : name);
+
 export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
   const { store, explains } = useView();
   const subject = subjectOf(words);
@@ -88,7 +93,7 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
           <div class={styles.street}>
             <Stop end="gate" class={styles.gate} />
             {service && (
-              <Signpost name={nameOf(service)} names={[`service/${nameOf(service)}`]} class={styles.sign}>
+              <Signpost name={signOf(nameOf(service))} names={[`service/${nameOf(service)}`]} class={styles.sign}>
                 {trouble && <b data-level={level}>{trouble}</b>}
               </Signpost>
             )}
