@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { describeScaled } from "../../static/js/cluster/scaler.tsx";
 import { withFacts } from "../../static/js/core/older-frames.ts";
 import { arrange } from "../../static/js/views/stage/arrangement.ts";
 import { buildScene } from "../../static/js/views/stage/model/build.ts";
@@ -571,4 +572,26 @@ test("a control plane node that's joining doesn't look broken", () => {
   const { level, lines } = sceneOf(store).plane.members[1];
 
   assert.deepEqual([level, wordsOf(lines)], ["warn", ["Joining"]]);
+});
+
+test("a sign names its namespace only if another Service has the same name", () => {
+  const store = lab([pod("web-a", "worker-1")]);
+  const web = store.tables.service["default/web"];
+  const namesOf = (...keys) => {
+    const service = Object.fromEntries(keys.map((key) => [key, { ...web, ns: key.split("/")[0], name: key.split("/")[1] }]));
+    const route = Object.fromEntries(keys.map((key) => [key, { ...store.tables.route.web, service: key }]));
+    return sceneOf(withTables(store, { service, route })).traffic.services.map(({ name }) => name).sort();
+  };
+
+  assert.deepEqual(namesOf("billing/invoices-api"), ["invoices-api"]);
+  assert.deepEqual(namesOf("a/web", "b/web"), ["a/web", "b/web"]);
+});
+
+test("scaling names only the workers on which the app's pods really run", () => {
+  const store = lab([pod("pay-a", "worker-1"), pod("pay-b", "worker-2"), pod("pay-c", "worker-3", { deleting: 5 })], { dead: "worker-2" });
+  const tables = withFacts(store.tables);
+
+  const text = describeScaled({ table: (name) => tables[name] ?? {} }, tables.workload["default/Deployment/pay"]);
+
+  assert.match(text, /The pods are on worker-1\.$/);
 });

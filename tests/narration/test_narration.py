@@ -76,11 +76,11 @@ GATEWAY_SCRIPTS = [
     "gateway: kubectl delete gateway shop; watch 15",
 ]
 
-SHOP = "empty: helm install shop clusterlab/shop --set replicaCount=6; wait 30; load 100/s http://helm.shop.local/; wait 30"
+SHOP = "empty: helm install shop clusterlab/shop --set replicaCount=6; wait 30; load 500/s http://helm.shop.local/; wait 30"
 UPGRADE = "helm upgrade shop clusterlab/shop"
 HELM_SCRIPTS = [
     f"{SHOP}; {UPGRADE} --set image.tag=1.5; watch 15; helm rollback shop; watch 20",
-    f"{SHOP.replace('100/s', '10/s')}; {UPGRADE} --set image.tag=1.5; wait 60; load 100/s http://helm.shop.local/; watch 5",
+    f"{SHOP.replace('500/s', '10/s')}; {UPGRADE} --set image.tag=1.5; wait 60; load 500/s http://helm.shop.local/; watch 5",
     f"{SHOP}; {UPGRADE} --reuse-values --set image.tag=9.9; watch 10; kubectl get deploy/shop-web",
 ]
 

@@ -122,7 +122,7 @@ MISTAKES: list[Case] = [
     (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2:8000"], "check the port, `8000`"),
     (9, "volume", ["cat /shared/prize.txt"], "start the command with `kubectl exec`"),
     (9, "volume", ["kubectl exec deploy/raffle -- cat /shared/prize.txt"], "That ran in `page`"),
-    (9, CHALLENGE, [Edit("app.yaml", "", BACKUP)], "Line 27 is indented too far"),
+    (9, CHALLENGE, [Edit("app.yaml", "", BACKUP)], "Line 47 is indented too far"),
     (10, "write", [SELECTOR], "Line 7: This selector doesn’t use matchLabels"),
     (10, "write", ["kubectl expose deployment page --port=81", SELECTOR], "doesn’t use matchLabels"),
     (11, "match", [Press(PRIZE.format("/cart/win/*"))], "`/cart/win/*`, `*` is an ordinary character"),

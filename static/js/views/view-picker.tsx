@@ -4,6 +4,7 @@ import { isRunning, type Lab, type Store } from "../core/lab.ts";
 import { Apps } from "./apps/apps.tsx";
 import { chooseView } from "./choose-view.ts";
 import { Camera } from "./close-ups/camera.tsx";
+import { CATALOG } from "./figures/catalog.ts";
 import { Figures, hasPageBeside, splitFigures } from "./figures/figures.tsx";
 import type { FigureView } from "./figures/kit/view.ts";
 import { FontFitter, type FontRange } from "./font-fitter.ts";
@@ -53,7 +54,7 @@ export class ViewPicker {
     private readonly figuresFont: FontRange = FIGURES_FONT_PX,
   ) {
     this.viewport = new Viewport(place);
-    this.figures = new Figures();
+    this.figures = new Figures(CATALOG);
     this.#camera = new Camera(this.viewport, this.figures);
   }
 

@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { CATALOG } from "../../views/figures/catalog.ts";
 import { Figures } from "../../views/figures/figures.tsx";
 import { t } from "../../words.js";
 import { CELL, fitCode } from "../model/board-layout.ts";
@@ -48,7 +49,7 @@ function WebPage({
   url: string;
   n: number;
 }): VNode | null {
-  const figures = useMemo(() => new Figures(), []);
+  const figures = useMemo(() => new Figures(CATALOG), []);
   // Spaces and bars would separate a figure's arguments.
   const rows = [`browser ${url.replace(/[\s|]/g, encodeURIComponent)}`];
   if (!store || !figures.load(rows)) return null;

@@ -4,6 +4,7 @@ import { hasServers, type Lab, type Selection, type Store } from "../../core/lab
 import { Figures } from "../figures/figures.tsx";
 import type { FigureView } from "../figures/kit/view.ts";
 import { CLOSE_UP, type Viewport } from "../viewport.ts";
+import { CLOSE_UPS } from "./catalog.ts";
 import { closeUpOf } from "./subjects.ts";
 
 /** These need Escape for themselves. */
@@ -21,7 +22,7 @@ export class Camera {
 
   constructor(
     private readonly viewport: Viewport,
-    readonly figures = new Figures(),
+    readonly figures = new Figures(CLOSE_UPS),
   ) {
     addEventListener("keydown", (event) => this.#onKeyDown(event), { capture: true, signal: viewport.closing });
   }

@@ -4,9 +4,8 @@ import type { VNode } from "preact";
 import { loadChunk } from "../../core/chunks.ts";
 import { tracked } from "../../core/signals.ts";
 import { isOnStage } from "../stage/presets.ts";
-import { CATALOG, type Figure } from "./catalog.ts";
 import styles from "./figures.module.css";
-import { type FigureView, ViewContext } from "./kit/view.ts";
+import { type Catalog, type Figure, type FigureView, ViewContext } from "./kit/view.ts";
 import { parse } from "./parse.ts";
 
 const RETRY_MS = 2_000;
@@ -39,8 +38,10 @@ export class Figures {
   @tracked accessor loaded = new Map<string, Figure>();
   readonly #requested = new Set<string>();
 
+  constructor(private readonly catalog: Catalog) {}
+
   #fetch(name: string): void {
-    loadChunk(CATALOG[name]()).then(
+    loadChunk(this.catalog[name]()).then(
       (figure) => (this.loaded = new Map(this.loaded).set(name, figure)),
       () => setTimeout(() => this.#fetch(name), RETRY_MS),
     );

@@ -46,7 +46,7 @@ const WIDTHS = {
   stacked: { traffic: 14, workers: 28, plane: 20 },
   tight: { traffic: 11.5, workers: 18, plane: 15.5 },
 };
-const FONT_PX = { min: 16, max: 19, planeAlone: 30, squeezed: 14, last: 11 };
+const FONT_PX = { min: 16, max: 19, planeAlone: 30, squeezed: 14, tower: 13, last: 11 };
 const PROJECTED_FONT_PX = { min: 18, max: 36, last: 12 };
 /** A squeezed stage takes this much from the workers before its text gets smaller still. */
 const SQUEEZED_EM = 5;
@@ -57,8 +57,6 @@ const SIDE_LABELS_EM = { usual: 28, sized: 34 };
 const CAPTION_EM = 3.6;
 /** A worker's height with extra large and full-size pods, and the least that it can have. */
 const WORKER_EM = { roomy: 9.6, full: 7.6, withSideLabel: 3.4, withTopLabel: 5 };
-/** The heights of the parts of a narrow stage whose workers are in one column. */
-const TOWER_EM = { floor: 4, street: 4, members: 3.3, list: 4.9 };
 const SIGNS_IN_LINE_MAX = 3;
 const ZONE_EM = 1.9;
 const IN_ONE_COLUMN = { always: 4, max: 6 };
@@ -102,15 +100,6 @@ function isTooTall(scene: Scene, workerHeight: number, height: number): boolean 
   return rows.length > IN_ONE_COLUMN.always && needed > height;
 }
 
-/** Return whether a narrow stage has the height to draw each worker as a floor of one building. */
-function fitsTower(scene: Scene, height: number): boolean {
-  const { rows, zones, traffic, plane, workloads, cards } = scene;
-  const { floor, street, members, list } = TOWER_EM;
-  const others = captionHeight(scene) + street + (plane ? members : 0) + (workloads.length ? list : 0);
-  const needed = others + cards.length * list + rows.length * floor + zones.length * ZONE_EM;
-  return Boolean(traffic?.customers) && rows.length <= IN_ONE_COLUMN.always && needed <= height;
-}
-
 export function arrange(scene: Scene, size: Size, display: Display, prefersPlain = false): Arrangement {
   const { rows, traffic } = scene;
   const isProjected = display === "projector";
@@ -138,8 +127,9 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
   const hasRoads =
     (shape !== "narrow" && (hasWorkers(scene) || services.length <= 1)) ||
     (services.length <= SIGNS_IN_LINE_MAX && !services.some(({ details }) => details.length));
-  const isTower =
-    shape === "narrow" && hasRoads && !wantsWidth && !prefersPlain && fitsTower(scene, size.height / fontPx);
+  // On a phone, the shop keeps its floors however little height it has, and they shrink.
+  const isSmallShop = Boolean(traffic?.customers) && rows.length <= IN_ONE_COLUMN.always;
+  const isTower = shape === "narrow" && hasRoads && !wantsWidth && !prefersPlain && isSmallShop;
   const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 || isTower : !isGrid;
   const columns = isOneColumn ? 1 : rows.length > 8 && (shape === "narrow" || room > 34) ? 3 : 2;
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
@@ -155,7 +145,7 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
     isSized,
     hasRoads,
     isShop: isBuilding && !prefersPlain && !scene.isFleet,
-    fontMinPx: isProjected ? PROJECTED_FONT_PX.last : hasManyRows ? FONT_PX.last : Math.min(fontPx, FONT_PX.min),
+    fontMinPx: isProjected ? PROJECTED_FONT_PX.last : hasManyRows ? FONT_PX.last : isTower ? FONT_PX.tower : Math.min(fontPx, FONT_PX.min),
     hasSideLabels,
     isBuilding,
     // On a narrow stage, all parts take their steps together, and the first one only lowers the pods.

@@ -11,6 +11,9 @@ import styles from "./frame.module.css";
 /** A crowded drawing shrinks to this share of its size, and no further than this many pixels, before it scrolls. */
 const SMALLEST = { share: 0.6, px: 11 };
 
+/** In less height, as above a phone's lever, the drawing needs the sentence's room. */
+const SHORT_PX = 220;
+
 /** The parts of the shop, as the locator's x, y, width and height. */
 const PARTS = {
   ingress: [1, 10, 14, 15],
@@ -35,7 +38,9 @@ interface Props {
 export function Frame({ claim, level, spoken, part, lever, children }: Props): VNode {
   const { close } = useView();
   const room = useRef<HTMLDivElement>(null);
-  const size = useSize(room);
+  const frame = useRef<HTMLElement>(null);
+  const [size, { height }] = [useSize(room), useSize(frame)];
+  const isSpokenOnly = !close && height > 0 && height < SHORT_PX;
   const fitter = useMemo(() => new FontFitter(), []);
   useLayoutEffect(() => {
     const box = room.current!;
@@ -47,10 +52,10 @@ export function Frame({ claim, level, spoken, part, lever, children }: Props): V
     fitter.fit(drawing, [size.width, size.height, claim.length], font, fits);
   });
   return (
-    <section class={styles.frame} aria-label={t("Close-up")} data-close-up>
+    <section ref={frame} class={styles.frame} aria-label={t("Close-up")} data-close-up>
       <div>
-        <header>
-          <p data-announce data-claim data-level={level || undefined}>
+        <header data-empty={isSpokenOnly || undefined}>
+          <p class={isSpokenOnly ? "unseen" : undefined} data-announce data-claim data-level={level || undefined}>
             {claim}
           </p>
           {close && (

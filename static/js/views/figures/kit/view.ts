@@ -1,6 +1,6 @@
 // What a figure gets from its page, and the questions that most figures ask of it.
 
-import { type ComponentChildren, createContext } from "preact";
+import { type ComponentChildren, createContext, type FunctionComponent } from "preact";
 import { useContext } from "preact/hooks";
 import type { Lab, Store } from "../../../core/lab.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
@@ -39,6 +39,15 @@ export interface FigureProps {
   /** The arguments that follow the figure's name in a lesson. */
   words: string[];
 }
+
+export interface Figure {
+  default: FunctionComponent<FigureProps>;
+  /** The optional tables that it reads. */
+  topics?: string[];
+  isCloseUp?: boolean;
+}
+
+export type Catalog = Record<string, () => Promise<Figure>>;
 
 export type Level = "ok" | "warn" | "bad" | "";
 export type KeyedPod = PodRow & { key: string };

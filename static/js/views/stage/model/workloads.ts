@@ -7,7 +7,7 @@ import { quorumOf } from "../../../core/quorum.ts";
 import { many, number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
 import { leaseHolder } from "./members.ts";
-import { isFinished } from "./pods.ts";
+import { hasNamesake, isFinished } from "./pods.ts";
 import { type Card, present, type Span, type Workload } from "./scene.ts";
 import { sharedProtections } from "./stalls.ts";
 
@@ -62,7 +62,7 @@ function workloadOf(view: View, key: string, row: WorkloadRow): Workload {
       : [],
     lines: present(
       present<Span>(
-        { text: isProxy(store, key) ? "envoy" : ns === "default" ? name : `${ns}/${name}`, look: "title" },
+        { text: isProxy(store, key) ? "envoy" : ns !== "default" && hasNamesake(store.table("workload"), key) ? `${ns}/${name}` : name, look: "title" },
         kind !== "Deployment" && { text: kind, term: kind.toLowerCase() },
         statusOf(view, row, counts),
       ),
