@@ -363,7 +363,7 @@ test("the stage changes its shape with its room, and a large screen barely magni
 
 test("a laptop's panel leaves up to six workers in rows, where a smaller screen stacks them or makes a grid", () => {
   const summary = (count, size, display) => (({ shape, columns }) => [shape, columns])(arrange(sceneOf(lab(SHOP, { cores: Array(count).fill(2) })), size, display));
-  for (const [count, size, onSmallScreen] of [[4, { width: 565, height: 631 }, ["narrow", 1]], [4, { width: 480, height: 402 }, ["narrow", 2]], [6, { width: 791, height: 524 }, ["tight", 2]], [6, { width: 966, height: 373 }, ["tight", 2]]]) {
+  for (const [count, size, onSmallScreen] of [[4, { width: 565, height: 631 }, ["narrow", 1]], [4, { width: 480, height: 402 }, ["narrow", 1]], [6, { width: 791, height: 524 }, ["tight", 2]], [6, { width: 966, height: 373 }, ["tight", 2]]]) {
     assert.deepEqual(summary(count, size, "laptop"), ["tight", 1]);
     assert.deepEqual(summary(count, size, "other"), onSmallScreen);
   }

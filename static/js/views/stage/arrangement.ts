@@ -145,7 +145,13 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
     isSized,
     hasRoads,
     isShop: isBuilding && !prefersPlain && !scene.isFleet,
-    fontMinPx: isProjected ? PROJECTED_FONT_PX.last : hasManyRows ? FONT_PX.last : isTower ? FONT_PX.tower : Math.min(fontPx, FONT_PX.min),
+    fontMinPx: isProjected
+      ? PROJECTED_FONT_PX.last
+      : hasManyRows
+        ? FONT_PX.last
+        : isTower
+          ? FONT_PX.tower
+          : Math.min(fontPx, FONT_PX.min),
     hasSideLabels,
     isBuilding,
     // On a narrow stage, all parts take their steps together, and the first one only lowers the pods.

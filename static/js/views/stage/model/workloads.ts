@@ -62,7 +62,14 @@ function workloadOf(view: View, key: string, row: WorkloadRow): Workload {
       : [],
     lines: present(
       present<Span>(
-        { text: isProxy(store, key) ? "envoy" : ns !== "default" && hasNamesake(store.table("workload"), key) ? `${ns}/${name}` : name, look: "title" },
+        {
+          text: isProxy(store, key)
+            ? "envoy"
+            : ns !== "default" && hasNamesake(store.table("workload"), key)
+              ? `${ns}/${name}`
+              : name,
+          look: "title",
+        },
         kind !== "Deployment" && { text: kind, term: kind.toLowerCase() },
         statusOf(view, row, counts),
       ),
