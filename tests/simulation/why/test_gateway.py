@@ -21,8 +21,9 @@ PROXY = proxy_key("default/shop").partition("/")[2]
 SCALE = f"kubectl scale -n {NAMESPACE} deployment"
 STOP_CONTROLLER = f"{SCALE} envoy-gateway --replicas=0; wait 30"
 ROLL_OUT = "kubectl rollout restart deploy/cart; wait 60"
+# It replaces web, because it serves / but has no page at /cart.
 STOPS_ABRUPTLY = {
-    "name": "cart",
+    "name": "web",
     "image": "shop.local/v2/booking:2.0",
     "readinessProbe": {"httpGet": None, "tcpSocket": {"port": 8080}},
 }
@@ -82,11 +83,12 @@ def test_why_tells_how_a_gateway_failed(script: str, expected: str) -> None:
 
 def test_why_blames_a_rollout_s_errors_on_the_missing_retries() -> None:
     patch = json.dumps({"spec": {"template": {"spec": {"containers": [STOPS_ABRUPTLY]}}}})
-    lab = play(f"kubectl patch deploy cart -p '{patch}'; wait 120; {ROLL_OUT}")
+    restart = "kubectl rollout restart deploy/web; wait 60"
+    lab = play(f"kubectl patch deploy web -p '{patch}'; wait 120; {restart}")
 
     assert "harm-stopping no-retry" in told(lab)
     assert write_sentences(lab.story("outage")[-1], str)[1] == (
-        "The weak spot: cart pods stop before requests stop coming."
+        "The weak spot: web pods stop before requests stop coming."
     )
 
 
