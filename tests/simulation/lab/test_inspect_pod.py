@@ -281,7 +281,10 @@ def test_looking_at_healthy_pods_stores_nothing() -> None:
     assert lab.freeze() == before
     kubelets = lab.world.kubelets.state.kubelets.values()
     runs = [each for one in kubelets for run in one.pods.values() for each in run.all_containers()]
-    assert all(each.history is UNSET for each in runs)
+    # Only the apps that serve customers have a history, because their memory follows their load.
+    histories = [(each.name, each.history) for each in runs if each.history is not UNSET]
+    assert {name for name, _ in histories} == {"web", "cart", "pay"}
+    assert all(len(each.memory) > 1 and not each.streaks for _, each in histories)
 
 
 def test_history_survives_a_checkpoint() -> None:
