@@ -224,7 +224,11 @@ function Layers({ stacks, colorOf, hasSizes, isSmall, showsEmpty }: LayersProps)
               {t("writable layer")} <b>{written.map(nameOf).join(", ")}</b>
             </span>
           )}
-          {tag && <code title={tag}>{wrappable(nameOf(tag).replace(/@sha256:(\w{4}).*/, "@$1…"))}</code>}
+          {tag && (
+            <code title={tag}>
+              {wrappable(tag.replace(/^[^/]*\.[^/]*\//, "").replace(/@sha256:(\w{4}).*/, "@$1…"))}
+            </code>
+          )}
         </div>
       ))}
       {rows.flatMap((row, height) =>

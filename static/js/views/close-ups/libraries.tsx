@@ -25,7 +25,7 @@ export function Libraries({ containers }: { containers: Tenant[] }): VNode {
     <>
       <div class={styles.wall} style={{ "--count": 3 }} data-plugs>
         {apps.map((app) => (
-          <App key={app.name} app={app} />
+          <App key={app.object[1]} app={app} />
         ))}
       </div>
       {[...shared].map(([name, version]) => (

@@ -41,7 +41,8 @@ export function containerOf(store: Tables, key: string): Tenant {
   const status = isRunning ? "ok" : (lookOfContainer(row) as PodStatus);
   return {
     object: ["Container", key],
-    name: row.name,
+    // The names that Docker makes up, such as relaxed_newton, say nothing.
+    name: /^[a-z]+_[a-z]+\d?$/.test(row.name) ? row.app : row.name,
     app: row.app,
     color: nameColor(row.app),
     status,
@@ -119,7 +120,7 @@ export function claimOf(machines: Machine[]): { key: string; text: string; n: nu
   const [{ name, kind }, off] = [machines[counts.indexOf(n)], machines.find(({ isOff }) => isOff)];
   const claim = (key: string, text: string) => ({ key, text, n });
   if (off) return claim("off", t("{name} is down, so nothing on it runs.", { name: off.name }));
-  if (vms && n) return claim("both", t("Each VM carries its own OS. Containers share their server’s."));
+  if (vms && n) return claim("both", t("Each VM carries its own OS. Containers share their server’s kernel."));
   if (vms) return claim("vms", t("Each VM carries its own operating system."));
   if (!n) return claim("empty", t("No app runs on {name} right now.", { name }));
   return kind === "Node"

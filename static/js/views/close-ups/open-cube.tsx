@@ -41,7 +41,9 @@ export function OpenCube({ open, parts, call, isCrowded }: Props & { isCrowded: 
   const isButton = pod && !containers.some(({ name }) => actions?.movable?.(name, app));
   const mood =
     pod?.state === "ok" ? "awake" : ["bad", "ghost"].includes(pod?.state ?? "") && !pod?.runs ? "dead" : "asleep";
-  const trouble = pod ? pod.state !== "ok" && pod.status !== "Running" && pod.status : t("Pod template");
+  const trouble = pod
+    ? pod.state !== "ok" && pod.status !== "Running" && (pod.state === "start" ? t("starting") : pod.status)
+    : t("Pod template");
   return (
     <div
       class={styles.stall}

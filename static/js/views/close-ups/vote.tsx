@@ -158,7 +158,9 @@ function Slip({ vote: { change } }: { vote: Vote }): VNode {
     <>
       {change ? (
         <Board class={styles.slip} data-card="change">
-          <code title={change.command}>{unbrokenFlags(change.command)}</code>
+          <code title={change.command}>
+            {unbrokenFlags(change.command.replace(/ (-p|--patch|--type)[ =].*/s, " …"))}
+          </code>
           <b data-level={level}>{stamp}</b>
           {change.error && <small title={change.error}>{change.error}</small>}
         </Board>
