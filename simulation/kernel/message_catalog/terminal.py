@@ -4,8 +4,8 @@ LINES = {
     # `help` in a Kubernetes lab, one message per row
     "help-start": "Start with these three commands:",
     "help-try-get": "  kubectl get pods -o wide                    List the pods and the nodes they run on",
-    "help-try-scale": "  kubectl scale deployment web --replicas=8   Add pods and watch them start",
-    "help-try-power-off": "  power-off worker-3                          Power off a node and watch the recovery",
+    "help-try-scale": "  {command}  Add pods and watch them start",
+    "help-try-power-off": "  {command}  Power off a node and watch the recovery",
     "help-tools": "Tools:",
     "help-kubectl": "  kubectl, k       View and change the cluster. Run kubectl help to list its commands.",
     "help-helm": "  helm             Install, upgrade and roll back charts. Run helm help to list its commands.",

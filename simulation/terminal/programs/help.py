@@ -4,9 +4,13 @@ from typing import get_args
 
 from simulation.kernel.messages import Message, message, record
 from simulation.kube.faults.declaration import Group
+from simulation.kube.objects.workload import Deployment
+from simulation.machines.machine import WORKER
 from simulation.shell.output import Output
 from simulation.terminal.restrictions import is_turned_off, refuse_if_turned_off
 from simulation.terminal.world import TerminalWorld
+
+COMMAND_WIDTH = 42
 
 
 def show_help(world: TerminalWorld, words: list[str]) -> Output:
@@ -29,6 +33,21 @@ def description_key(verb: str) -> str:
     return f"about-{verb}"
 
 
+def _suggest_changes(world: TerminalWorld) -> list[str]:
+    """Return a command that adds pods and one that fails a node, both for this lab's own objects."""
+    deployments = [e for e in world.store.list(Deployment) if e.metadata.namespace == "default"]
+    scale = "kubectl create deploy web --image=nginx"
+    if app := min(deployments, key=lambda each: each.metadata.name != "web", default=None):
+        replicas = max(8, app.spec.replicas + 2)
+        scale = f"kubectl scale deployment {app.metadata.name} --replicas={replicas}"
+    workers = [name for name, each in world.machines.items() if each.role == WORKER]
+    node = max(workers[:3] or world.machines, default="NODE")
+    return [
+        message("help-try-scale", command=scale.ljust(COMMAND_WIDTH)),
+        message("help-try-power-off", command=f"power-off {node}".ljust(COMMAND_WIDTH)),
+    ]
+
+
 def _kubernetes_tools(world: TerminalWorld) -> list[str]:
     if world.sessions.state.is_restricted:
         # An exam gets no introduction, because running the commands that it suggests could lower a grade.
@@ -36,8 +55,7 @@ def _kubernetes_tools(world: TerminalWorld) -> list[str]:
         intro = []
         watch_and_curl = ("exam-watch", "exam-curl")
     else:
-        rows = ("start", "try-get", "try-scale", "try-power-off")
-        intro = [*(message(f"help-{row}") for row in rows), ""]
+        intro = [message("help-start"), message("help-try-get"), *_suggest_changes(world), ""]
         watch_and_curl = ("watch", "curl")
     tools = ("kubectl", "helm", *watch_and_curl, "etcdctl", "ssh", "build")
     return [

@@ -6,7 +6,7 @@ import pytest
 
 from simulation.lab import commands, queries
 from simulation.lab.lab import Applied
-from tests.support.engine.terminals import a_lab
+from tests.support.engine.terminals import a_lab, typed
 
 
 def ask(line: str, lab=None) -> dict:
@@ -232,3 +232,12 @@ def test_help_in_an_exam_suggests_nothing_that_is_refused_or_could_cost_points()
 
     assert "watch kubectl get pods" in text and "curl http://" in text
     assert not re.search(r"trace|, request|with request|power-off worker|scale deployment", text)
+
+
+def test_help_suggests_only_what_this_lab_has():
+    lab = a_lab()
+    typed(lab, "kubectl delete deployment --all")
+    assert "  kubectl create deploy web " in ask("help", lab)["stdout"]
+
+    typed(lab, "kubectl create deployment api --image=nginx")
+    assert "  kubectl scale deployment api --replicas=8 " in ask("help", lab)["stdout"]
