@@ -595,3 +595,18 @@ test("scaling names only the workers on which the app's pods really run", () => 
 
   assert.match(text, /The pods are on worker-1\.$/);
 });
+
+test("the caption says that a crash loop comes from running out of memory", () => {
+  const store = lab([...SHOP, pod("film-a", "worker-3", { status: "CrashLoopBackOff", ready: false })]);
+  const [symptom, reason] = [{ key: "symptom-status", params: { status: "OOMKilled" } }, { key: "problem-oom-limit", params: {} }];
+  store.tables.problem = { film: { at: "workload", level: "bad", app: "default/Deployment/film", service: "", symptom, reason, object: { kind: "Pod", key: "default/film-a" } } };
+  assert.match(sceneOf(store).caption.happened, /film keeps running out of memory and getting OOMKilled/);
+});
+
+test("the caption says to delete a StatefulSet's pod that a rollback left on the bad image", () => {
+  const workload = "default/StatefulSet/db";
+  const store = lab([...SHOP, pod("db-0", "worker-3", { workload, owner: "StatefulSet/db", image: "db:2", status: "CrashLoopBackOff", ready: false })]);
+  const { "default/Deployment/db": row, ...others } = store.tables.workload;
+  store.tables.workload = { ...others, [workload]: { ...row, kind: "StatefulSet", updated: 0 } };
+  assert.match(sceneOf(store).caption.next, /db-0 still has the old image.*delete the pod/);
+});

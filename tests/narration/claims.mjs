@@ -137,6 +137,8 @@ export const CLAIMS = {
     truth.deployments[name] ? truth.deployments[name][0] === `${n}/${all}` : n < all && podsNamed(truth, name).filter(({ ready }) => ready).length === n,
   "pod-status": (truth, { name, status }) => podCalled(truth, name)?.status === status,
   "keeps-failing": (truth, { name, status }) => truth.pods.some((pod) => pod.key.includes(`/${name}`) && pod.status === status),
+  "out-of-memory": (truth, { name }) => truth.pods.some((pod) => pod.key.includes(`/${name}`) && /CrashLoopBackOff|OOMKilled/.test(pod.status)),
+  "delete-to-replace": (truth, { name }) => truth.pods.some((pod) => pod.key.endsWith(`/${name}`) && !pod.ready && !pod.deleted),
   "no-owner": (truth, { name }) => podCalled(truth, name)?.deleted && !podCalled(truth, name).isOwned,
   "pods-stay": (truth, { name }) => wasEvicted(truth, name),
   "drain-blocked": ({ pods, refused }, { name }) => pods.some(({ key, node }) => node === name && refused.includes(key)),

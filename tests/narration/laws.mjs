@@ -6,7 +6,7 @@ import { CLAIMS, RATE_MIN, controllersOf, costs, isDown, judgeSentence, podsOf, 
 
 const FORECAST_SLACK_MS = 3_000;
 const NAMES_A_NODE = ["only-pod", "only-proxy", "off", "booting", "cut", "stopped", "not-ready", "evicted", "workers-failed", "zone-off"];
-const NAMES_AN_APP = ["no-pods", "unready", "unlisted", "stopping", "not-listening", "overloaded", "app-pending", "unknown-host", "pull-fails", "keeps-failing"];
+const NAMES_AN_APP = ["no-pods", "unready", "unlisted", "stopping", "not-listening", "overloaded", "app-pending", "unknown-host", "pull-fails", "keeps-failing", "out-of-memory"];
 const NAMES_A_GATEWAY = ["proxy-down", "stale-proxies", "no-listener"];
 const NAMES_A_CAUSE = [...NAMES_A_NODE, ...NAMES_AN_APP, "ingress-silent", "no-ingress", "dns", "no-service", "problem", "cable", ...NAMES_A_GATEWAY];
 

@@ -107,11 +107,22 @@ export function failingPod(store: Tables, pod: PodRow, suggests = false): Report
     ? claim("undo-release", { command: `helm history ${workload.release}${flag}` })
     : claim("undo", { command: `kubectl rollout undo ${workload?.kind.toLowerCase()}/${name}${flag}` });
   const stuck = suggests ? undo : claim("old-pods-stay");
+  // Between restarts, the pod's status only says that the kubelet is waiting.
+  const isOutOfMemory =
+    /CrashLoopBackOff|OOMKilled/.test(status) &&
+    Object.values(store.table("problem")).some(
+      ({ app, object, symptom }) =>
+        symptom.params.status === "OOMKilled" && (workload ? app === pod.workload : object.key === podKey(pod)),
+    );
+  const crash = isOutOfMemory ? claim("out-of-memory", { name }) : claim("keeps-failing", { name, status });
+  // A StatefulSet waits for a broken pod to become ready, even after its template is fixed.
+  const isLeftBehind = workload?.kind === "StatefulSet" && !workload.images.includes(image);
+  const waiting = isLeftBehind ? claim("delete-to-replace", { name: pod.name }) : claim("kubelet-retries");
   return {
     level: "warn",
     subject: { kind: "Pod", key: podKey(pod) },
-    happened: [/Image/.test(status) ? claim("pull-fails", { name, image }) : claim("keeps-failing", { name, status })],
-    next: present(isRollout ? stuck : !store.table("lost")[pod.node] && claim("kubelet-retries")),
+    happened: [/Image/.test(status) ? claim("pull-fails", { name, image }) : crash],
+    next: present(isRollout ? stuck : !store.table("lost")[pod.node] && waiting),
   };
 }
 

@@ -163,6 +163,9 @@ const SENTENCES = {
   starting: () => t("New pods get requests once they’re ready."),
   "pull-fails": (params: Name & { image: string }) => t("{name} can’t download the image {image}.", params),
   "keeps-failing": (params: Name & { status: string }) => t("{name} keeps failing with {status}.", params),
+  "out-of-memory": (params: Name) => t("{name} keeps running out of memory and getting OOMKilled.", params),
+  "delete-to-replace": (params: Name) =>
+    t("{name} still has the old image. Its StatefulSet won’t replace it until you delete the pod.", params),
   "old-pods-stay": () => t("The rollout is stuck, so the remaining old pods stay."),
   undo: (params: { command: string }) => t("The rollout is stuck. To go back, run {command}.", params),
   "undo-release": (params: { command: string }) =>
