@@ -30,11 +30,15 @@ class Change(NamedTuple):
     value: str
     sentence: str = "set"
     claim: str = ""
+    app: str = ""
+    store: str = ""
+    """The data store that `app` can't work without."""
 
     @property
     def reason(self) -> Reason:
         """Return the message that describes the change."""
-        return reason(f"fix-{self.sentence}", field=self.field, value=self.value, claim=self.claim)
+        names = {"claim": self.claim, "app": self.app, "store": self.store}
+        return reason(f"fix-{self.sentence}", field=self.field, value=self.value, **names)
 
 
 RECREATE = Change("spec.strategy.type", "Recreate", "recreate")

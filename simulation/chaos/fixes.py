@@ -132,7 +132,9 @@ class _Advice:
         sentence = "accept" if any(e.owner is app for e in findings) else "accept-dependency"
         keys = {f"chaos-{each}" for each in (*changes.ONE_POD, "recreate", "two-writers")}
         displayed_findings = [each for each in findings if each.causes[0].key in keys] or findings
-        yield Fix(Change(ACCEPT, value, sentence), displayed_findings)
+        store = displayed_findings[0].owner
+        name = f"{store.name}-0" if "/StatefulSet/" in store.key else store.name
+        yield Fix(Change(ACCEPT, value, sentence, app=app.name, store=name), displayed_findings)
 
 
 def _traits_of(app: App) -> Traits:

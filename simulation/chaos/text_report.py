@@ -29,7 +29,7 @@ def format_report(table: Json) -> Iterator[str]:
     sections = {
         "Warnings": table["warnings"] + _group(warnings),
         "Accepted outages": _group(accepted, by="text"),
-        'Requests "lost by cluster", which no change to your apps would save': _group(
+        "Requests that the cluster lost, which no change to your apps would save": _group(
             [(row, "", each) for row in rows for each in row["cluster_weaknesses"]]
         ),
         "What the lab assumed": table["assumptions"],
@@ -98,12 +98,16 @@ def _format_summary(table: Json) -> Iterator[str]:
         )
         determiner = "the other" if survived + accepted == tested else "another"
         summary += f" You accepted {accepted_harm} in {determiner} {accepted}."
+    if outages := table["counts"]["cluster_outages"]:
+        summary += f" The cluster itself had an outage in {outages}."
     yield summary if tested else "Nothing was tested."
     if 0 < tested < len(rows):
         yield f"Another {len(rows) - tested} couldn't be tested."
 
 
 def _status_label(cell: Json) -> str:
+    if cell["status"] == SURVIVED and cell["cluster_outage"] and not cell["accepted"]:
+        return "DOWN"
     if cell["status"] == SURVIVED:
         return "ok" if cell["accepted"] or not cell["cause"] else "WARN"
     return "FAIL" if cell["status"] == FAILED else "-"

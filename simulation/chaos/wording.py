@@ -25,7 +25,9 @@ from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND, Duration
 from simulation.lab.catalogs import CATALOG, REASONS
 
-PENDING, ACCEPTED = "pending", "accepted"
+PENDING, ACCEPTED, CLUSTER_OUTAGE = "pending", "accepted", "cluster-outage"
+LONGEST_FAILOVER: Duration = 90 * SECOND
+"""Noticing a dead node takes about a minute. A cluster that loses requests for much longer has an outage."""
 BOTH = 2
 CAPACITY_CAUSES = ("overloaded", "autoscaler", "max-replicas", "no-room")
 """Parts of the keys of the causes that depend on how many requests a pod can serve."""
@@ -43,10 +45,21 @@ def _list_caveats(plan: Plan, causes: Iterable[Reason]) -> list[Reason]:
     return []
 
 
+def _has_cluster_outage(plan: Plan, cell: Cell) -> bool:
+    """Return whether the cluster kept failing an app's requests. A graded test only judges the app."""
+    durations = (each.end - each.start for each in cell.outages if each.is_cluster)
+    is_long = max(durations, default=0) > LONGEST_FAILOVER
+    return is_long and cell.lost_to_cluster > 0 and not plan.is_graded
+
+
 def _outcome(plan: Plan, result: Result) -> str:
-    """Return a result's status, or ACCEPTED if it passed only because an outage was accepted (ungraded tests only)."""
-    is_accepted = not plan.is_graded and any(each.accepted for each in result.cells.values())
-    return ACCEPTED if is_accepted and result.status == SURVIVED else result.status
+    """Return a result's status, or the kind of outage that it passed in spite of (ungraded tests only)."""
+    if plan.is_graded or result.status != SURVIVED:
+        return result.status
+    if any(each.accepted for each in result.cells.values()):
+        return ACCEPTED
+    has_outage = any(_has_cluster_outage(plan, each) for each in result.cells.values())
+    return CLUSTER_OUTAGE if has_outage else SURVIVED
 
 
 def _list_failure_ids(findings: list[Finding]) -> list[str]:
@@ -81,6 +94,7 @@ class ReportFormatter:
             "counts": {
                 "survived": counts[SURVIVED],
                 "accepted": counts[ACCEPTED],
+                "cluster_outages": counts[CLUSTER_OUTAGE],
                 "failed": counts[FAILED],
                 "not_tested": counts[NOT_TESTED],
             },
@@ -157,6 +171,7 @@ class ReportFormatter:
         caveats = _list_caveats(plan, cell.causes)
         labels = [self.sentence(reason("cell-guessed"))] if caveats else []
         return fields | {
+            "cluster_outage": _has_cluster_outage(plan, cell),
             "summary": self.summarize(app, cell) + labels,
             "cause": self._explanation(cell.causes + caveats) if cell.causes else None,
             "cluster_cause": cell.cluster_cause and self._explanation([cell.cluster_cause]),

@@ -137,7 +137,13 @@ def test_recreate_comes_with_its_outage_and_what_was_already_accepted(run, old, 
 
 def test_accepted_outages_are_counted_separately(run):
     table = run(store(accepts="all", strategy=RECREATE), "rollout", "control-plane")
-    assert table["counts"] == {"survived": 2, "accepted": 1, "failed": 0, "not_tested": 0}
+    assert table["counts"] == {
+        "survived": 2,
+        "accepted": 1,
+        "cluster_outages": 0,
+        "failed": 0,
+        "not_tested": 0,
+    }
     assert [row["accepted"] for row in table["failures"]] == [True, False, False]
     assert {each["status"] for each in (table, *table["failures"])} == {"survived"}
     *_, last = format_report(table)
@@ -146,7 +152,13 @@ def test_accepted_outages_are_counted_separately(run):
 
 def test_a_row_in_which_another_app_fails_is_not_accepted(run):
     table = run([*store(accepts="all"), apps.named(apps.deployment(1), "other")], "drain")
-    assert table["counts"] == {"survived": 0, "accepted": 0, "failed": 1, "not_tested": 0}
+    assert table["counts"] == {
+        "survived": 0,
+        "accepted": 0,
+        "cluster_outages": 0,
+        "failed": 1,
+        "not_tested": 0,
+    }
 
 
 def test_the_advised_claim_lets_a_database_recover_on_another_node(run):
@@ -215,3 +227,14 @@ def test_guessed_traffic_does_not_use_up_what_real_traffic_needs(run):
 )
 def test_shared_files_and_caches_only_need_a_second_replica(run, objects):
     assert values(run(objects, "zone")) == {"replicas": "2"}
+
+
+def test_an_outage_of_the_cluster_is_not_counted_as_survival(run):
+    # In "empty", one zone holds etcd's quorum, so nothing removes its dead pods from the Service.
+    balancer = apps.service(type="LoadBalancer") | {"metadata": {"name": "direct"}}
+    objects = apps.site(balancer, image=UNKNOWN, container=apps.PRE_STOP)
+    table = run(objects, "zone", scenario="empty")
+    assert table["counts"]["cluster_outages"] == 1
+    *lines, last = format_report(table)
+    assert last == "Your apps survived 1 of 2 failures. The cluster itself had an outage in 1."
+    assert sum("DOWN" in each for each in lines) == 1

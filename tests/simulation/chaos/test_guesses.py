@@ -58,3 +58,10 @@ def test_advice_about_capacity_says_when_it_rests_on_a_guess(run):
     assert "rests on a guess" in guessed and "200 requests per second per core" in guessed
     assert "guess" not in described
     assert not advice(run(own_app(requests_per_core="2000"), "traffic", load=load))
+
+
+def test_advice_names_the_data_store_and_leads_with_the_fix(run):
+    table = run(own_app(needs="DB_HOST"), "drain")
+    changes = (each for fix in table["fixes"] if fix["app"] == API for each in fix["changes"])
+    [text] = (each["text"] for each in changes if "accept-outage" in str(each["field"]))
+    assert text.startswith("`api` fails whenever `postgres-0` is down. To prevent that,")

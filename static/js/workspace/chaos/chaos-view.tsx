@@ -235,6 +235,7 @@ function Headline({
       ? t("Your apps survive {n} of {total} failures", numbers)
       : t("The apps survive {n} of {total} failures", numbers);
   if (counts.accepted) heading += ` · ${t("Accepted outages: {n}", { n: counts.accepted })}`;
+  if (counts.cluster_outages) heading += ` · ${t("Cluster outages: {n}", { n: counts.cluster_outages })}`;
   if (current.is_canceled) heading = t("Test canceled");
   else if (current.status === "broken") heading = t("Fix what’s already broken, then test again");
   else if (!numbers.total) heading = t("Nothing was tested");

@@ -14,6 +14,8 @@ export interface Cell {
   accepted: boolean;
   lost: number;
   lost_to_cluster: number;
+  /** Whether the cluster kept failing its requests for longer than a failover takes. */
+  cluster_outage: boolean;
   summary: string[];
   cause: Explanation | null;
   cluster_cause: Explanation | null;
@@ -36,7 +38,7 @@ export interface Report {
   at: number;
   status: Status;
   /** How many failures had each outcome. */
-  counts: { survived: number; accepted: number; failed: number; not_tested: number };
+  counts: { survived: number; accepted: number; cluster_outages: number; failed: number; not_tested: number };
   /** The student whose design was tested in front of a class, if any. */
   author: string;
   /** In a survival challenge, what the tested design costs, in millicores or in workers. */

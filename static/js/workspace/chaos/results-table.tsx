@@ -96,9 +96,10 @@ export function ResultsTable({
 export function Outcome({ cell, before }: { cell: Cell; before?: Cell }): VNode {
   const [change, hasFailed] = [compare(before, cell), cell.status === "failed"];
   const [first, ...rest] = cell.summary;
+  const wasDown = hasFailed || cell.cluster_outage;
   const mark = (
-    <span class={styles.face} role="img" aria-label={hasFailed ? t("Didn’t survive") : t("Survived")}>
-      <Customer mood={hasFailed ? "angry" : cell.cause?.key === "assumed-dependency" ? "waiting" : "happy"} />
+    <span class={styles.face} role="img" aria-label={wasDown ? t("Didn’t survive") : t("Survived")}>
+      <Customer mood={wasDown ? "angry" : cell.cause?.key === "assumed-dependency" ? "waiting" : "happy"} />
     </span>
   );
   if (cell.accepted)
@@ -107,7 +108,7 @@ export function Outcome({ cell, before }: { cell: Cell; before?: Cell }): VNode 
         <b>{first}</b> <small>{rest.join(" · ")}</small>
       </>
     );
-  if (change === "fixed")
+  if (change === "fixed" && !wasDown)
     return (
       <>
         <b>
