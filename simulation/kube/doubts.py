@@ -14,8 +14,8 @@ from simulation.kube.kubelet.descriptions import environment_of
 from simulation.kube.kubelet.pod_state import effective_spec
 from simulation.kube.network.dns.pod_config import lookup_host_alias
 from simulation.kube.network.dns.resolver import DNS_PORT, DNS_SERVICE, UDP
-from simulation.kube.network.endpoints import resolve_target
-from simulation.kube.network.flows import RESPONDS, UNRESPONSIVE, Target
+from simulation.kube.network.endpoints import is_serving, resolve_target
+from simulation.kube.network.flows import REFUSES, RESPONDS, UNRESPONSIVE, Target
 from simulation.kube.network.policies import PacketFilter
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.pod import Container, Pod
@@ -166,6 +166,13 @@ def _list_targets(world: World, pod: Pod, need: Need, service: Service) -> list[
     return targets
 
 
+def _serve_other_ports(world: World, targets: list[Target]) -> bool:
+    """Return whether endpoints are up, and only refuse the port. A headless Service passes on any port."""
+    pods = (world.store.get(Pod, each.pod) for each in targets)
+    all_refuse = {each.state for each in targets} == {REFUSES}
+    return all_refuse and any(pod and is_serving(world, pod) for pod in pods)
+
+
 def _check_need(world: World, pod: Pod, need: Need, targets: list[Target]) -> Iterator[Reason]:
     service, host, port = need.service, need.address.host, need.address.port
     packet_filter = PacketFilter(world, pod)
@@ -173,9 +180,8 @@ def _check_need(world: World, pod: Pod, need: Need, targets: list[Target]) -> It
     states = {each.state for each in targets}
     if service is None:
         key = "call-missing"
-    elif service.spec.cluster_ip != "None" and port not in (
-        0,
-        *(each.port for each in service.spec.ports),
+    elif port not in (0, *(each.port for each in service.spec.ports)) and (
+        service.spec.cluster_ip != "None" or _serve_other_ports(world, targets)
     ):
         key = "call-port"
     elif servers and all(packet_filter.to_pod(each, DNS_PORT, UDP) for each in servers):

@@ -70,7 +70,10 @@ class PageLoad(Record):
 
 
 def load_page(
-    world: TerminalWorld, navigation: Navigation, allow_side_effects: bool = False
+    world: TerminalWorld,
+    navigation: Navigation,
+    allow_side_effects: bool = False,
+    meets_overload: bool = True,
 ) -> PageLoad:
     """Load a page, or raise InvalidRequest. Only a real visit leaves logs and data behind."""
     for redirects in range(REDIRECTS_MAX + 1):
@@ -78,6 +81,7 @@ def load_page(
         request = replace(
             build_request(navigation),
             rate_limit_mode=COUNTED_PERMANENTLY if allow_side_effects else NOT_COUNTED,
+            meets_overload=meets_overload,
         )
         trace = trace_from_workstation(world, request)
         if untrusted_certificate(trace, request.host) and request.host not in navigation.trusted:

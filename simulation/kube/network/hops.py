@@ -163,6 +163,8 @@ class Request(Record):
     calls_left: int = CALLS_PER_REQUEST_MAX
     address: str = ""
     """Where to connect instead of resolving the host, as with `curl --resolve`."""
+    meets_overload: bool = False
+    """Whether it competes with the steady traffic, as a user's does. The lab's own checks of a path don't."""
 
     def seed_at(self, now: Instant) -> int:
         """Return the seed for the request's random choices."""

@@ -77,3 +77,17 @@ def merge(obstacles: Iterable[Obstacle]) -> tuple[Obstacle, ...]:
         pods = sorted({pod for each in group for pod in each.pods})[:OBSTACLE_PODS_MAX]
         merged.append(Obstacle(at, cause, sum(each.rate for each in group), service, tuple(pods)))
     return tuple(merged)
+
+
+def overload_at(
+    pod: str, rates: Rates, obstacles: Iterable[Obstacle]
+) -> tuple[MilliRate, MilliRate]:
+    """Return the rates of a route's requests that a pod drops and serves, or zeros if it isn't overloaded."""
+    for each in obstacles:
+        if (each.at, each.cause) == (POD, "overloaded"):
+            served = dict(rates.pods)
+            # A full list may have left out some of the overloaded pods.
+            pods = served if len(each.pods) == OBSTACLE_PODS_MAX else each.pods
+            if pod in pods:
+                return each.rate // len(pods), served.get(pod, 0)
+    return 0, 0

@@ -11,9 +11,10 @@ from simulation.kube.limits import CALL_DEPTH_MAX
 from simulation.kube.network import proxy_health
 from simulation.kube.network.affinity import remember_endpoint
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.flows import CLIENT_TIMEOUT
+from simulation.kube.network.flows import CLIENT_TIMEOUT, queue_delay
 from simulation.kube.network.hops import Hop, Request, Trace, TracedCall
 from simulation.kube.network.ingress.certificates import read_certificate
+from simulation.kube.network.obstacles import overload_at
 from simulation.kube.objects.pod import Pod
 
 CALL_WORK = 400
@@ -36,6 +37,16 @@ def attach_response(
     handler = f"{trace.pod}:{trace.port}{path}{request.query}"
     if handler in request.callers:
         return _call_loop_trace(trace.hops, trace.duration_ms, pod)
+    queue_time = (cluster.traffic.state.queue_delays or {}).get(trace.pod, 0)
+    if request.meets_overload:
+        routes = cluster.traffic.state.routes.values()
+        loads = [overload_at(trace.pod, each.rates, each.obstacles or ()) for each in routes]
+        dropped, served = sum(each for each, _ in loads), sum(each for _, each in loads)
+        key = (trace.pod, request.seed_at(cluster.now), request.connection)
+        if dropped and cluster.dice.chance(dropped, dropped + served, "overload", *key):
+            last = replace(trace.hops[-1], event=phrase("hop-app-overloaded"))
+            return replace(trace, code=0, hops=(*trace.hops[:-1], last), error=protocol.CLOSED)
+        queue_time = max(queue_time, queue_delay(100 * (dropped + served) // max(served, 1)))
     app_request = AppRequest(
         trace.port,
         f"{path}{request.query}",
@@ -50,7 +61,6 @@ def attach_response(
     tracer = CallTracer(cluster, pod, replace(request, callers=(*request.callers, handler)))
     response = cluster.serve_from_pod(pod, app_request, tracer)
     call_time = sum(min(call.trace.duration_ms, call.call.timeout) for call in tracer.calls)
-    queue_time = (cluster.traffic.state.queue_delays or {}).get(trace.pod, 0)
     duration = trace.duration_ms + queue_time + call_time
     trace = replace(trace, calls=tuple(tracer.calls), duration_ms=duration)
     return trace if response is None else _with_response(trace, response)

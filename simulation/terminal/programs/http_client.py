@@ -72,7 +72,12 @@ def commit_request(world: TerminalWorld, trace: Trace) -> None:
 def _trace(world: TerminalWorld, pod: Pod | None, request: Request) -> Trace:
     repeats = world.sessions.repeats
     connection = repeats.repeat_count * REQUESTS_MAX + request.connection
-    request = replace(request, connection=connection, rate_limit_mode=repeats.side_effect_mode)
+    request = replace(
+        request,
+        connection=connection,
+        rate_limit_mode=repeats.side_effect_mode,
+        meets_overload=True,
+    )
     if pod is not None:
         return add_api_response(world, request, trace_from_pod(world, pod, request))
     if request.host in localhost.LOCAL_HOSTS:

@@ -28,7 +28,9 @@ WORKLOADS = ("deploy", "deployment", "deployments", "po", "pod", "pods", "rs", "
 def request(world: TerminalWorld, words: list[str]) -> Output:
     """Run `request`; raise CommandError if the arguments are invalid."""
     url, sender = parse_request_args(words)
-    http_request = replace(parse_url(url), connection=world.sessions.repeats.repeat_count)
+    http_request = replace(
+        parse_url(url), connection=world.sessions.repeats.repeat_count, meets_overload=True
+    )
     if not sender:
         trace = trace_from_outside(world, http_request)
         return _output(world, trace, gateway_note(world, http_request, trace))

@@ -236,3 +236,22 @@ def test_annotations_dont_change_an_image_that_the_lab_knows():
     )
 
     assert not story.doubts()
+
+
+@pytest.mark.parametrize("command", ["curl -si", "request"])
+def test_a_single_request_meets_the_same_overload_as_the_traffic(command):
+    def send(rate):
+        story = Story(annotate("requests-per-core=20"), f"load {rate}/s {URL}", "wait 5s")
+        results = [typed(story.lab, f"{command} {URL}") for _ in range(40)]
+        return story.failed(), ["502" in each.stdout + each.stderr for each in results]
+
+    percent, failures = send(150)
+    assert 30 < percent < 95
+    assert abs(100 * sum(failures) // len(failures) - percent) < 20
+    assert send(150)[1] == failures
+    assert not any(send(1)[1])
+
+
+def test_a_wrong_port_of_a_headless_service_is_not_an_outage():
+    story = Story("kubectl -n billing set env deploy/api DB_HOST=postgres:5433", "wait 1m")
+    assert story.doubts() == ["call-port"]

@@ -41,7 +41,8 @@ def sample_routes(world: TerminalWorld, names: list[str]) -> Responses:
 def send_request(world: TerminalWorld, name: str) -> PageLoad | None:
     """Load a route from outside the cluster, or return None if it's no valid address."""
     with suppress(InvalidRequest):
-        return load_page(world, Navigation(f"http://{name}", trusted=(name.partition("/")[0],)))
+        navigation = Navigation(f"http://{name}", trusted=(name.partition("/")[0],))
+        return load_page(world, navigation, meets_overload=False)
     return None
 
 

@@ -22,13 +22,15 @@ from simulation.kube.rules.log_formats import ACCESS_DATE, ERROR_DATE, klog
 CLIENT_CLOSED = 499
 REFUSED = "connect() failed (111: Connection refused) while connecting to upstream"
 TIMED_OUT = "upstream timed out (110: Operation timed out) while connecting to upstream"
+CLOSED = "upstream prematurely closed connection while reading response header from upstream"
 UPSTREAM_ERRORS = {
     "hop-tls-failed": HANDSHAKE_ERROR,
     "hop-refused": REFUSED,
     "hop-connect-timeout": TIMED_OUT,
     "hop-because": TIMED_OUT,
     "hop-read-timeout": "upstream timed out (110: Operation timed out) while reading response header from upstream",
-    "hop-app-closes": "upstream prematurely closed connection while reading response header from upstream",
+    "hop-app-closes": CLOSED,
+    "hop-app-overloaded": CLOSED,
 }
 STATUSES = {
     "no-endpoints": 503,

@@ -72,6 +72,7 @@ OUTCOMES = {
     "hop-api-responded": "responded",
     "hop-app-hangs": "hangs",
     "hop-app-closes": "closes",
+    "hop-app-overloaded": "closes",
     "hop-tls-failed": "no-tls",
     "hop-refused": "refused",
     "hop-too-slow": "slow",

@@ -66,6 +66,7 @@ def _build_request(url: str, attempt: int, browser: Json | None) -> Request:
 
 
 def _send(world: TerminalWorld, sender: Pod | None, request: Request) -> Json:
+    request = replace(request, meets_overload=True)
     if sender is None:
         trace = trace_from_workstation(world, request)
     else:
