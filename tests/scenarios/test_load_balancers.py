@@ -43,7 +43,8 @@ def test_curl_load_and_the_browser_reach_the_address(run: Console) -> None:
 
 
 def test_requests_to_a_dead_node_fail_until_its_endpoints_are_removed(run: Console) -> None:
-    run("power-off worker-1", "wait 10s")
+    # With the shop's own customers too, the four remaining pods would reach their CPU limits.
+    run("load 0/s http://shop.local/", "power-off worker-1", "wait 10s")
     assert rates(run).ok == 40_000
 
     run("wait 1m")
