@@ -85,9 +85,12 @@ def test_the_class_predicts_an_action_and_sees_what_the_instructor_opens(
     expect(student.locator(".verdict-card.correct")).to_be_visible()
     room.next("Dismiss question")
 
-    expect(projector.locator("[data-part=plane]")).not_to_contain_text("term")
+    vote = projector.locator("[data-close-up] [data-tally]")
+    expect(vote).to_have_count(0)
     lab.area.locator("[data-kind=Cluster]").first.click()
-    expect(projector.locator("[data-part=plane]")).to_contain_text("term")
+    expect(vote).to_have_attribute("data-tally", "2/3")
+    lab.area.get_by_role("button", name="Back to the shop").click()
+    expect(vote).to_have_count(0)
 
     lab.run("kubectl run hello --image=nginx", until="created")
     page.keyboard.press("Escape")

@@ -337,6 +337,7 @@ def test_editing_a_manifest(visit: Visit) -> None:
 def test_breaking_and_adding_machines(visit: Visit) -> None:
     learner = visit(panels="charts machines").open_lab()
     check_pods_keep_serving_when_their_kubelet_is_killed(learner)
+    learner.close_inspector()
     check_a_disconnected_worker_becomes_not_ready_and_recovers(learner)
     learner.close_inspector()
     check_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolerance(learner)

@@ -26,10 +26,6 @@ const IN_OUTER_COLUMNS = [
   "Secret",
   "ServiceAccount",
 ];
-/** The open control plane needs its whole column to stay readable. */
-const OPEN_PLANE = {
-  layers: WHOLE_LAB.layers.filter((layer) => !["deployments", "autoscalers", "scheduler"].includes(layer)),
-};
 
 interface Props {
   lab: Lab | { store: Store } | null;
@@ -85,7 +81,7 @@ export function Diagram({ lab, screen, isProjected, hasCard = false }: Props): V
         isRunning: isMoving,
         pointedAt,
         hidesForecasts,
-        ...(picture.isWholeLab && { setup: screen.selection?.kind === "Cluster" ? OPEN_PLANE : WHOLE_LAB }),
+        ...(picture.isWholeLab && { setup: WHOLE_LAB }),
       },
     );
     if (target) views.viewport.settle().then(() => measure.current());

@@ -46,7 +46,7 @@ export function Picture({
     if (!store) return;
     store.hasDetails = details;
     store.closeUp = closeUp;
-    // Selecting the control plane opens its votes. Opening a large lab's worker takes queries, so students' screens skip that.
+    // Opening a large lab's worker takes queries, so students' screens skip that.
     if (isProjected || !isMany(store)) store.selection = selection;
   }, [store, selection, closeUp, details]);
 

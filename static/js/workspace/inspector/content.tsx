@@ -63,7 +63,7 @@ const PAGED_KINDS = ["Entry", "Request"];
 
 export function InspectorContent(options: InspectorOptions): VNode {
   const { store } = options;
-  // The stage opens the control plane in place, so "Cluster" has no panel.
+  // The control plane opens its close-up, so "Cluster" has no panel.
   const { kind = "Cluster", key = "" } = store.selection ?? {};
   const Shown =
     kind === "Cluster" ? Overview : isGone(store, { kind, key }) ? GonePanel : (PANELS[kind] ?? ObjectPanel);
