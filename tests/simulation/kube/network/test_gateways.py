@@ -83,6 +83,8 @@ def lab() -> Lab:
     ):
         done = typed(lab, line, files)
         assert (done.status, done.stderr) == (0, "")
+    # These routes send all of the shop's customers to web, which would reach its CPU limit.
+    lab.world.set_load("shop.local/", 0)
     lab.advance(lab.now + 2_000)
     return lab
 
