@@ -6,6 +6,8 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Store } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
 import { Button } from "../../ui/button.tsx";
+// The page has loaded the camera with the picture. Borrowing only the picture would split them into two files for every lab to fetch.
+import "../../views/close-ups/camera.tsx";
 import { MachinesView } from "../../views/machines-view.tsx";
 import { type Setup, WHOLE_LAB } from "../../views/stage/view.ts";
 import { Viewport } from "../../views/viewport.ts";
