@@ -166,9 +166,10 @@ def test_reaching_into_a_failed_tests_replay_returns_to_the_lab(visit: Visit) ->
     expect(page.locator("#replay")).to_contain_text("Test 2 of 5")
     expect(page.locator("[data-check=building-a]")).to_have_attribute("data-passed", "false")
 
-    page.locator("#diagram").get_by_text("Building C").click()
+    page.locator("#diagram").get_by_text("Building B").click()
 
     expect(page.locator("#replay")).to_have_count(0)
+    expect(page.locator("#diagram [data-place=c]")).to_contain_text("Building C")
 
 
 def test_the_autoscaling_challenge_sets_its_traffic_in_the_picture(visit: Visit) -> None:
