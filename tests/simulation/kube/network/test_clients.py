@@ -32,7 +32,7 @@ def test_a_generator_asks_no_faster_than_it_is_answered():
     # Its pod has a limit of half a core, and 2.5 times what it requests is all that it can take.
     assert alone["service"] == "default/php-apache"
     assert alone["failed"] == {}
-    assert "501m" in typed(lab, "kubectl top pod -l run=php-apache").stdout
+    assert " 500m " in typed(lab, "kubectl top pod -l run=php-apache").stdout
 
     generator(lab, "two")
     lab.advance(lab.now + 10 * SECOND)
