@@ -148,7 +148,8 @@ class Visitor:
 
     def wait_for_lab(self) -> "Visitor":
         """Wait for the diagram and its fonts. The fallback fonts have different sizes."""
-        self.page.locator("body.lab:not(.loading) #scene [data-kind=Node]").first.wait_for()
+        machines = "body.lab:not(.loading) #scene :is([data-kind=Node], [data-kind=Machine])"
+        self.page.locator(machines).first.wait_for()
         self.page.evaluate(SETTLE)
         return self
 
