@@ -155,16 +155,18 @@ def check_stepping_with_no_upcoming_event_leaves_the_clock_unchanged(teacher: Vi
     assert teacher.lab_seconds() == 0
 
 
-def check_a_machine_can_be_chosen_on_the_projector_by_key(teacher: Visitor) -> None:
+def check_a_machine_can_be_opened_on_the_projector_by_key(teacher: Visitor) -> None:
     page = teacher.page
-    frame = page.locator("#scene [aria-current]")
+    machine = page.locator('#scene [data-kind=Node][data-key="worker-1"]')
+    claim = page.locator("[data-close-up] [data-claim]")
 
-    page.locator('#scene [data-kind=Node][data-key="worker-1"]').focus()
+    machine.focus()
     page.keyboard.press("Enter")
-    expect(frame).to_have_count(1)
+    expect(claim).to_contain_text("worker-1’s operating system")
     page.keyboard.press("Escape")
 
-    expect(frame).to_have_count(0)
+    expect(claim).to_have_count(0)
+    expect(machine).to_be_focused()
 
 
 def test_the_projector_of_a_healthy_lab(visit: Visit) -> None:
@@ -172,7 +174,7 @@ def test_the_projector_of_a_healthy_lab(visit: Visit) -> None:
     learner.open_lab(f"{learner.create_lab()}&view=stage")
     expect(learner.page.locator("#scene [data-power]")).to_have_count(0)
     check_stepping_with_no_upcoming_event_leaves_the_clock_unchanged(learner)
-    check_a_machine_can_be_chosen_on_the_projector_by_key(learner)
+    check_a_machine_can_be_opened_on_the_projector_by_key(learner)
 
 
 @pytest.mark.usefixtures("own_site")
