@@ -79,7 +79,8 @@ def curl(words: list[str], client: HttpClient) -> Output:
 def responding_pods(world: TerminalWorld, options: CurlOptions, pod: Pod | None) -> list[str]:
     """Return the pod that serves each URL, or "" where curl gets no page or fails."""
     found = []
-    for exchanges in _transfer_all(options, HttpClient(cluster_client(world, pod).send)):
+    client = HttpClient(cluster_client(world, pod, is_customer=False).send)
+    for exchanges in _transfer_all(options, client):
         trace = exchanges[-1][1]
         has_page = trace.code == 200 and _transfer_error(exchanges, options) is None
         found.append(trace.pod.rpartition("/")[2] if has_page else "")

@@ -38,15 +38,22 @@ class HttpClient(NamedTuple):
 
 
 def cluster_client(
-    world: TerminalWorld, pod: Pod | None, read: ReadFile = lambda path: None, container: str = ""
+    world: TerminalWorld,
+    pod: Pod | None,
+    read: ReadFile = lambda path: None,
+    container: str = "",
+    is_customer: bool = True,
 ) -> HttpClient:
-    """Return the client of a pod, or of the workstation if there is no pod."""
+    """Return the client of a pod, or of the workstation if there is no pod.
+
+    The workstation's requests compete with the customers', unless they only check where a request goes.
+    """
 
     notes: dict[str, None] = {}
 
     def send(request: Request) -> Trace:
         resolved = with_hosts_entry(request, read(HOSTS_FILE))
-        trace = _trace(world, pod, resolved)
+        trace = _trace(world, pod, replace(resolved, meets_overload=is_customer and pod is None))
         if pod is None:
             trace, text = check_destination(world, resolved, trace)
             notes[text] = None
@@ -72,12 +79,7 @@ def commit_request(world: TerminalWorld, trace: Trace) -> None:
 def _trace(world: TerminalWorld, pod: Pod | None, request: Request) -> Trace:
     repeats = world.sessions.repeats
     connection = repeats.repeat_count * REQUESTS_MAX + request.connection
-    request = replace(
-        request,
-        connection=connection,
-        rate_limit_mode=repeats.side_effect_mode,
-        meets_overload=True,
-    )
+    request = replace(request, connection=connection, rate_limit_mode=repeats.side_effect_mode)
     if pod is not None:
         return add_api_response(world, request, trace_from_pod(world, pod, request))
     if request.host in localhost.LOCAL_HOSTS:
