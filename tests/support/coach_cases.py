@@ -35,6 +35,30 @@ Action = str | int | Press | Edit
 Case = tuple[int, str, list[Action], str]
 
 PRIZE = "kubectl create ingress prize --class=nginx --rule=shop.local'{}''*=page:80'"
+UNFINISHED_RULES = """kind: Ingress
+metadata:
+  name: store
+spec:
+  ingressClassName: nginx
+  rules:
+    - host: ___
+      http:
+        paths:
+          - path: ___
+            pathType: Prefix
+            backend:
+              service:
+                name: site
+                port:
+                  number: 80
+          - path: ___
+            pathType: ___
+            backend:
+              service:
+                name: ___
+                port:
+                  number: ___
+"""
 RULES = """kind: Ingress
 metadata:
   name: store
@@ -129,9 +153,9 @@ MISTAKES: list[Case] = [
     (14, "crash", [Edit("pay.yaml", "value: UTC", "value: UTC\n            - name: PORT\n              value: 8080")], "needs quotes"),
     (11, "own", [Edit("own.yaml", "path: /raffle", "path: raffle")], "starts with a slash, as in `/raffle`"),
     (11, "own", [Edit("own.yaml", "port:\n                  number: 8080", "port: 80")], "indent `number: 80` below it"),
-    (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("- path: /{", "  path: /{"))], "Line 14 starts a list item"),
-    (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("- path: /{", "path: /{"))], "Line 14 starts a list item"),
-    (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("store", "shop").replace("{port}", "80")), Edit("ingress.yaml", "", RULES)], "Ingress `shop`"),
+    (11, CHALLENGE, [Edit("ingress.yaml", UNFINISHED_RULES, RULES.replace("- path: /{", "  path: /{"))], "Line 14 starts a list item"),
+    (11, CHALLENGE, [Edit("ingress.yaml", UNFINISHED_RULES, RULES.replace("- path: /{", "path: /{"))], "Line 14 starts a list item"),
+    (11, CHALLENGE, [Edit("ingress.yaml", UNFINISHED_RULES, RULES.replace("store", "shop").replace("{port}", "80")), Edit("ingress.yaml", UNFINISHED_RULES, RULES)], "Ingress `shop`"),
     (12, "tune", [SCALE_WEB.format(5)], "An autoscaler sets the number of `web` pods"),
     (34, "lose", ["helm upgrade shop --set image.tag=1.5"], "the release’s name, and then the chart"),
     (34, "lose", ["helm upgrade shop clusterlab/shop image.tag=1.5"], "Put `--set` in front of `image.tag=1.5`"),
@@ -178,7 +202,7 @@ MISTAKES: list[Case] = [
 
 FAILED_TESTS: list[Case] = [
     (3, CHALLENGE, ["docker -c {spare} run -d -p 8080:8080 --restart always {image}"], "the container on {home} stayed stopped"),
-    (11, CHALLENGE, [Edit("ingress.yaml", "", RULES.replace("store", "shop"))], "apply `shop.yaml` again"),
+    (11, CHALLENGE, [Edit("ingress.yaml", UNFINISHED_RULES, RULES.replace("store", "shop"))], "apply `shop.yaml` again"),
     (19, CHALLENGE, [Edit("claim.yaml", "", CLAIM), Edit("db.yaml", "emptyDir: {}", "persistentVolumeClaim: {claimName: orders}")], "`zonal-disk` stays attached"),
     (24, CHALLENGE, [Edit("policies.yaml", UNFINISHED_POLICIES, POLICY)], "`kubernetes.io/metadata.name` label"),
 ]  # fmt: skip
