@@ -32,7 +32,8 @@ export const NETWORK_LAWS = {
       for (const key of servicesOf(screen)) {
         const { claim } = service.claimOf(storeOf(screen.tables), key, true);
         const { pods, selector } = screen.truth.lists[nameOf(key)];
-        const unready = screen.truth.pods.filter((pod) => pod.services.includes(nameOf(key)) && (!pod.ready || pod.deleted));
+        // The director may still be holding a new pod back.
+        const unready = screen.truth.pods.filter((pod) => screen.tables.pod[pod.key] && pod.services.includes(nameOf(key)) && (!pod.ready || pod.deleted));
         const [, count] = claim.match(/leads to (?:the )?(\d+)/) ?? [];
         const [, label] = claim.match(/labeled (\S+?)(?:[.,]$|, | is)/) ?? [];
         const [, skipped] = claim.match(/^(\d+) pods? ha/) ?? [];
