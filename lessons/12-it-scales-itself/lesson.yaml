@@ -314,9 +314,13 @@ steps:
         c: 'deployment("web").replicas >= 10'
     do:
       goal: 'asked("shop.local/") >= 290 && asked("shop.local/") <= 340'
+      near:
+        crowd: 'asked("shop.local/") > 340'
       solution: [*rush]
       also:
         - [load 295/s http://shop.local/]
+      half:
+        crowd: [load 500/s http://shop.local/]
     run:
       for: 70s
       speed: 10
