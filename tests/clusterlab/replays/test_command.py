@@ -25,9 +25,10 @@ def script(name):
     return (ready_made.FOLDER / f"{name}.txt").read_text("utf-8")
 
 
-def test_a_busy_ten_minute_demo_in_korean_fits_in_one_and_a_half_megabytes(record):
+def test_a_busy_ten_minute_demo_in_korean_fits_in_1600_kilobytes(record):
     html = record(f"{script('rollout')}power-off worker-3\nwait 7m\nkubectl get pods -A", "ko")
-    assert len(html.encode()) < 1_500_000
+    # The eight close-ups are about 240 kB of the player.
+    assert len(html.encode()) < 1_600_000
     for notice in ("Apache License", "Jason Miller", "Kil Hyung-jin", "JetBrains Mono Project"):
         assert notice in html
     assert "Permission is hereby granted" in html and "SIL OPEN FONT LICENSE" in html
