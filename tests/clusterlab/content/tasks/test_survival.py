@@ -91,7 +91,7 @@ def test_a_lab_without_a_control_plane_earns_nothing_where_experiments_stay(task
         ("remove-worker worker-3", "You removed worker-3."),
         ("kubectl set resources deployment web --requests=cpu=0", "CPU settings of web."),
         ("kubectl set image deployment/pay pay=shop.local/web:1.4", "back to shop.local/pay:1.4."),
-        (f"kubectl patch deployment pay -p '{ON_CONTROL_PLANE}'", "on the control plane"),
+        (f"kubectl patch deployment pay -p '{ON_CONTROL_PLANE}'", "on a node that isn't a worker"),
         ("kubectl delete ingress shop", "an Ingress"),
     ],
 )
