@@ -19,7 +19,8 @@ pytestmark = pytest.mark.slow
 
 SETUP = [
     "kubectl set selector svc cart app=basket",
-    "kubectl set env deployment pay MODE=slow --record",
+    "kubectl set env deployment pay MODE=slow",
+    "kubectl label deployment pay tier=slow --record",
     "kubectl create configmap notes --from-literal=a=b && echo the-cause",
     "kubectl delete svc the-cause || true",
     "ssh worker-2 sudo systemctl stop kubelet",
