@@ -166,9 +166,12 @@ export class Lab {
     });
   }
 
-  /** Queue a button's command, and record its progress in the store. It resolves when the command has ended, even if it failed. */
-  async press(command: SentCommand["command"], place: string): Promise<void> {
-    const id = newInputId();
+  /**
+   * Queue a button's command, and record its progress in the store. It resolves when the command has ended, even if it failed.
+   * An input that has its turn already passes it as `within`.
+   */
+  async press(command: SentCommand["command"], place: string, within?: Turn): Promise<void> {
+    const id = within?.nextId() ?? newInputId();
     const wasLocked = this.store.isLocked;
     const slider = command.do === "load" ? place : undefined;
     announceCommand();
@@ -192,7 +195,7 @@ export class Lab {
         return Boolean(reason);
       }
     };
-    const hasOutcome = await this.inputs.add(send, { slider });
+    const hasOutcome = await (within ? send(within) : this.inputs.add(send, { slider }));
     if (!hasOutcome) this.store.commands.remove(id);
   }
 

@@ -31,15 +31,17 @@ export function useLevers(): Lab | null {
 
 export const placeOf = (label: string): string => `lever ${label}`;
 
-/** Run a line as the terminal would. `place` is where on the page its outcome appears. */
-export async function runLine(lab: Lab, text: string, place: string): Promise<void> {
-  for (const line of text.split("\n").filter(Boolean)) {
-    const { orders, argv } = await lab.ask<{ orders?: { do: string }[]; argv?: string[] }>({ ask: "line", line });
-    // A line that the terminal can't read goes to a shell, which says what's wrong with it.
-    const command = { do: "kubectl", argv: argv ?? ["sh", "-c", line] };
-    for (const order of orders ?? [command]) await lab.press(order, place);
-  }
-}
+/** Run lines as the terminal would, as one input that later ones wait for. `place` is where on the page its outcome appears. */
+export const runLine = (lab: Lab, text: string, place: string): Promise<void> =>
+  lab.inputs.add(async (turn) => {
+    for (const line of text.split("\n").filter(Boolean)) {
+      await turn.resume();
+      const { orders, argv } = await lab.ask<{ orders?: { do: string }[]; argv?: string[] }>({ ask: "line", line });
+      // A line that the terminal can't read goes to a shell, which says what's wrong with it.
+      const command = { do: "kubectl", argv: argv ?? ["sh", "-c", line] };
+      for (const order of orders ?? [command]) await lab.press(order, place, turn);
+    }
+  });
 
 interface Props {
   label: string;
