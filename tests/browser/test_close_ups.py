@@ -28,6 +28,11 @@ def test_a_server_opens_by_key_and_its_lever_adds_a_virtual_machine(visit: Visit
     expect(close_up).to_have_count(0)
     expect(server).to_be_focused()
 
+    # Now the close-up's code has loaded, so it can be drawn before the card closes.
+    server.press("Enter")
+    page.get_by_role("button", name="Look inside").press("Enter")
+    expect(page.get_by_role("button", name="Back to the shop")).to_be_focused()
+
 
 def test_an_image_goes_to_docker_hub_and_a_second_server_on_a_phone(visit: Visit) -> None:
     visitor = visit(**PHONE)

@@ -6,7 +6,7 @@ import { chooseView } from "./choose-view.ts";
 import { Camera } from "./close-ups/camera.tsx";
 import { CATALOG } from "./figures/catalog.ts";
 import { Figures, hasPageBeside, splitFigures } from "./figures/figures.tsx";
-import type { FigureView } from "./figures/kit/view.ts";
+import type { PageView } from "./figures/kit/view.ts";
 import { FontFitter, type FontRange } from "./font-fitter.ts";
 import { type MachinesProps, MachinesView } from "./machines-view.tsx";
 import { setupOfFigures, setupOfParts, topicsOf } from "./stage/presets.ts";
@@ -29,7 +29,7 @@ export interface Picture {
   names: string[];
 }
 
-export type LessonActions = NonNullable<FigureView["actions"]> &
+export type LessonActions = NonNullable<PageView["actions"]> &
   Pick<View, "select" | "actionName" | "powerButton" | "dragControl" | "toggleCable">;
 
 export interface Choice extends Picture {
@@ -94,18 +94,7 @@ export class ViewPicker {
           ? []
           : ["problems", "apps", ...topicsOf(setup), ...this.figures.topics(figures), ...closeUpTables],
       );
-      const view = {
-        store,
-        get now() {
-          return store.now();
-        },
-        lab: live,
-        actions,
-        explains,
-        light,
-        hasLevers,
-        isRunning: isMoving,
-      };
+      const view = { store, lab: live, actions, explains, light, hasLevers, isRunning: isMoving };
       const isLoaded = this.figures.load(figures);
       this.place.ariaBusy = String(!isLoaded);
       // The previous picture stays until the figures' code has arrived.
@@ -123,7 +112,7 @@ export class ViewPicker {
     this.place.ariaBusy = String(!view && this.viewport.shown !== "apps");
   }
 
-  #drawFigures(view: FigureView, rows: string[]): void {
+  #drawFigures(view: PageView, rows: string[]): void {
     const isWide = this.viewport.size.width >= FIGURES_EM.shared * this.figuresFont.min;
     const isBeside = isWide && hasPageBeside(rows);
     if (this.figures.hasCloseUp(rows)) {
@@ -136,7 +125,7 @@ export class ViewPicker {
   }
 
   /** Draw the stage in the room that the figures above and below it leave. */
-  #drawStage(stage: MachinesProps, view?: FigureView, above: string[] = [], below: string[] = []): void {
+  #drawStage(stage: MachinesProps, view?: PageView, above: string[] = [], below: string[] = []): void {
     const {
       viewport,
       viewport: { element },

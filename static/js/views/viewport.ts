@@ -1,6 +1,7 @@
 // The scrolling box that shows one view of a cluster at a time. When the view changes, pods fly to their new places.
 
 import { type ComponentChild, render } from "preact";
+import type { Selection } from "../core/lab.ts";
 import { prefersReducedMotion } from "../core/reduced-motion.ts";
 import { tracked } from "../core/signals.ts";
 import { t } from "../words.js";
@@ -20,8 +21,6 @@ const ZOOM = 3;
 const EASING = "cubic-bezier(.5, 0, .2, 1)";
 export const CLOSE_UP = "close-up";
 
-type Target = { kind: string; key: string };
-
 export class Viewport {
   readonly element = document.createElement("div");
   /** "nodes", "apps", or a description of some figures. Empty until something is drawn. */
@@ -32,7 +31,7 @@ export class Viewport {
   /** Ends the listeners that belong to this picture. */
   readonly closing = this.#closing.signal;
   /** What the close-up shows. */
-  #opened?: Target;
+  #opened?: Selection;
 
   /** Fill `place`, which must be positioned. */
   constructor(place: HTMLElement) {
@@ -54,7 +53,7 @@ export class Viewport {
   }
 
   /** A close-up names the thing that it has `opened`. */
-  show(view: string, content: ComponentChild, opened?: Target): void {
+  show(view: string, content: ComponentChild, opened?: Selection): void {
     const { element } = this;
     const departures = view === this.shown ? null : this.#podBoxes();
     const [left, before] = [this.#opened, element.firstElementChild];
@@ -71,7 +70,8 @@ export class Viewport {
     else element.tabIndex = 0;
     if (!departures) return;
     element.scrollTo(0, 0);
-    const isAdrift = hasFocus || document.activeElement === document.body;
+    // The card that opens a close-up closes too, but it may not have been redrawn yet.
+    const isAdrift = hasFocus || document.activeElement?.matches(opened ? "body, #inspector, #inspector *" : "body");
     const next = opened ? element.querySelector("[data-back]") : left && this.find(left)[0];
     if (isAdrift && (opened || left)) (next as HTMLElement | null)?.focus({ preventScroll: true });
     if (prefersReducedMotion()) return;
@@ -89,7 +89,7 @@ export class Viewport {
   }
 
   /** Return the elements that show an object. */
-  find({ kind, key }: Target): Element[] {
+  find({ kind, key }: Selection): Element[] {
     return [...this.element.querySelectorAll(`[data-kind="${CSS.escape(kind)}"][data-key="${CSS.escape(key)}"]`)];
   }
 
@@ -122,7 +122,7 @@ export class Viewport {
   }
 
   /** Return where a thing is in the box, as a transform's origin. */
-  #centerOf(target: Target): string {
+  #centerOf(target: Selection): string {
     const [box, room] = [this.find(target)[0] ?? this.element, this.element].map((each) =>
       each.getBoundingClientRect(),
     );

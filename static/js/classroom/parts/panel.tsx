@@ -53,16 +53,7 @@ function WebPage({
   // Spaces and bars would separate a figure's arguments.
   const rows = [`browser ${url.replace(/[\s|]/g, encodeURIComponent)}`];
   if (!store || !figures.load(rows)) return null;
-  const view = {
-    store,
-    get now() {
-      return store.now();
-    },
-    lab,
-    actions: null,
-    explains: screen.picture.explains,
-    light: [],
-  };
+  const view = { store, lab, actions: null, explains: screen.picture.explains, light: [] };
   // Only the projector repeats each reload. Students' pages catch up at their own pace.
   return (
     <div class={styles.page} key={isProjected ? n : 0}>

@@ -50,9 +50,7 @@ function coverExcept(store: Store, pattern: string): Covered {
 async function drawCloseUp(store: Store, row: string, isRunning: boolean): Promise<VNode> {
   const figures = new Figures(CATALOG);
   figures.loaded = new Map([[row.split(" ")[0], await CATALOG[row.split(" ")[0]]()]]);
-  return figures.draw({ store, now: store.now(), lab: null, actions: null, explains: true, light: [], isRunning }, [
-    row,
-  ]);
+  return figures.draw({ store, lab: null, actions: null, explains: true, light: [], isRunning }, [row]);
 }
 
 /** Draw a case as the free lab or the projector does, and return its element. */

@@ -43,16 +43,7 @@ export class Camera {
     if (!row || !this.figures.load([row])) return false;
     if (!isFollowing) this.#close = () => store.openCloseUp(null);
     live?.subscription.set(this.prepare(store));
-    const view: FigureView = {
-      ...access,
-      store,
-      get now() {
-        return store.now();
-      },
-      lab: live,
-      light,
-      close: this.#close,
-    };
+    const view = { ...access, store, lab: live, light, close: this.#close };
     this.viewport.show(CLOSE_UP, this.figures.draw(view, [row]), store.closeUp!);
     return true;
   }

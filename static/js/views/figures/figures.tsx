@@ -5,7 +5,7 @@ import { loadChunk } from "../../core/chunks.ts";
 import { tracked } from "../../core/signals.ts";
 import { isOnStage } from "../stage/presets.ts";
 import styles from "./figures.module.css";
-import { type Catalog, type Figure, type FigureView, ViewContext } from "./kit/view.ts";
+import { type Catalog, type Figure, type FigureView, type PageView, ViewContext } from "./kit/view.ts";
 import { parse } from "./parse.ts";
 
 const RETRY_MS = 2_000;
@@ -79,9 +79,14 @@ export class Figures {
       .some(([name]) => this.loaded.get(name)?.isCloseUp);
   }
 
-  draw(view: FigureView, rows: string[], isBeside = false): VNode {
-    // A copy would read the clock, and redraw at each tick.
-    const withLevers: FigureView = Object.create(view, { hasLevers: { value: true } });
+  draw(page: PageView, rows: string[], isBeside = false): VNode {
+    const viewFor = (words: string[]): FigureView => ({
+      ...page,
+      hasLevers: page.hasLevers || words.includes("lever"),
+      get now() {
+        return page.store.now();
+      },
+    });
     return (
       <div
         key="figures"
@@ -101,7 +106,7 @@ export class Figures {
                 data-figure={name}
                 data-filling={this.loaded.get(name)?.isCloseUp}
               >
-                <ViewContext.Provider value={words.includes("lever") ? withLevers : view}>
+                <ViewContext.Provider value={viewFor(words)}>
                   {Drawing && <Drawing words={words.filter((word) => word !== "lever")} />}
                 </ViewContext.Provider>
               </div>

@@ -35,6 +35,9 @@ export interface FigureView {
   close?(): void;
 }
 
+/** What a page passes to its figures. */
+export type PageView = Omit<FigureView, "now">;
+
 export interface FigureProps {
   /** The arguments that follow the figure's name in a lesson. */
   words: string[];
