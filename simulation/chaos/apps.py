@@ -16,9 +16,10 @@ from simulation.kube.rules import envoy_gateway
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import is_active, is_ready
 from simulation.kube.rules.volumes import claim_names
+from simulation.kube.store.owners import CONTROLLER_KINDS
 from simulation.kube.world import World
 from simulation.lab.setup.initial_world import OPENS_AT
-from simulation.lab.workloads import CONTROLLER_KINDS, LabelIndex, Workload, list_workloads
+from simulation.lab.workloads import LabelIndex, Workload, list_workloads
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.problems.problem import BAD, app_ref
 from simulation.projection.problems.table import ProblemTable

@@ -28,8 +28,9 @@ from simulation.kube.rules.limits import (
     DOUBTED_APPS_MAX,
     DOUBTED_ENDPOINTS_MAX,
 )
-from simulation.kube.store.descriptions import described_fields, description_of, workload_of
+from simulation.kube.store.descriptions import described_fields, description_of
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
+from simulation.kube.store.owners import top_level_of
 from simulation.kube.world import World
 
 
@@ -45,7 +46,7 @@ class Need(NamedTuple):
 
 def _doubt(world: World, pod: Pod, key: str, **params: str | int) -> Reason:
     texts = {name: str(value) for name, value in params.items()}
-    return Reason(key, {"app": workload_of(world.store, pod).metadata.name, **texts})
+    return Reason(key, {"app": top_level_of(world.store, pod).metadata.name, **texts})
 
 
 def settings_of(world: World, pod: Pod, spec: Container) -> tuple[dict[str, str], tuple[str, ...]]:

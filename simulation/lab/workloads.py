@@ -23,6 +23,7 @@ from simulation.kube.objects.workload import (
 )
 from simulation.kube.rules.names import HASH_LABEL
 from simulation.kube.store.indexes import JOBS_BY_OWNER, PODS_BY_OWNER, REPLICA_SETS_BY_OWNER
+from simulation.kube.store.owners import CONTROLLER_KINDS, controller_of, top_level_of
 from simulation.kube.store.store import Store
 
 WorkloadObject = (
@@ -30,17 +31,6 @@ WorkloadObject = (
 )
 LabelMatches = list[tuple[str, str, str]]
 """Labels as a namespace, a key and a value."""
-CONTROLLER_KINDS = {
-    "Deployment": (),
-    "StatefulSet": (),
-    "DaemonSet": (),
-    "CronJob": (),
-    "ReplicationController": (),
-    "Job": ("CronJob",),
-    "ReplicaSet": ("Deployment",),
-    "Pod": ("DaemonSet", "Job", "ReplicaSet", "ReplicationController", "StatefulSet"),
-}
-"""Each workload kind, and the kinds whose controllers manage it."""
 
 
 def object_row_key(obj: AnyObject) -> str:
@@ -48,19 +38,9 @@ def object_row_key(obj: AnyObject) -> str:
     return f"{obj.metadata.namespace}/{kind_of(obj)}/{obj.metadata.name}"
 
 
-def controller_of(store: Store, obj: AnyObject) -> AnyObject | None:
-    """Return the workload that manages an object, if there is one and it still exists."""
-    for owner in obj.metadata.owner_references:
-        if owner.controller and owner.kind in CONTROLLER_KINDS.get(kind_of(obj), ()):
-            parent = store.get(owner.kind, f"{obj.metadata.namespace}/{owner.name}")
-            return parent if parent is not None and parent.metadata.uid == owner.uid else None
-    return None
-
-
 def row_key(store: Store, obj: AnyObject) -> str:
     """Return the key of the top-level workload that a pod, or any other workload, belongs to."""
-    controller = controller_of(store, obj)
-    return object_row_key(obj) if controller is None else row_key(store, controller)
+    return object_row_key(top_level_of(store, obj))
 
 
 def is_top_level(store: Store, obj: AnyObject) -> bool:

@@ -14,7 +14,7 @@ from simulation.chaos.manifests.objects import (
 from simulation.kernel.records import Json
 from simulation.kube.api.serialization.loader import Document
 from simulation.kube.objects.config import Namespace
-from simulation.lab.workloads import CONTROLLER_KINDS
+from simulation.kube.store.owners import CONTROLLER_KINDS
 from simulation.scenarios.runner import Runner
 from simulation.scenarios.script import ScriptError
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from simulation.kernel.records import Json
 from simulation.kube.objects.kinds import KINDS
-from simulation.lab.workloads import CONTROLLER_KINDS
+from simulation.kube.store.owners import CONTROLLER_KINDS
 
 BUILT_IN_GROUPS = {"", "extensions", *(each.group for each in KINDS.values())}
 GATEWAY_GROUP = "gateway.networking.k8s.io"

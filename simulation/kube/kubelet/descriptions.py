@@ -33,8 +33,9 @@ from simulation.kube.rules.app_description import (
     resolve_needs,
 )
 from simulation.kube.rules.container_process import assumed_ports, memory_budget
-from simulation.kube.store.descriptions import description_of, workload_of
+from simulation.kube.store.descriptions import description_of
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
+from simulation.kube.store.owners import top_level_of
 from simulation.kube.store.store import Change
 from simulation.machines.machine import process_key
 
@@ -47,7 +48,7 @@ def on_commit(cluster: KubeletCluster, change: Change) -> None:
     if read_annotations(old.metadata.annotations) == read_annotations(new.metadata.annotations):
         return
     for _, pod in cluster.store.by(PODS_BY_NAMESPACE, new.metadata.namespace):
-        owners = (pod, workload_of(cluster.store, pod))
+        owners = (pod, top_level_of(cluster.store, pod))
         is_affected = any((kind_of(e), key_of(e)) == (change.kind, change.key) for e in owners)
         if is_affected and (run := cluster.kubelets.run_of(pod)):
             for container in run.all_containers():

@@ -24,6 +24,7 @@ from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
 from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
 from simulation.kube.rules.pods import is_active, is_ready
 from simulation.kube.store.indexes import PODS_BY_OWNER, REPLICA_SETS_BY_OWNER
+from simulation.kube.store.owners import top_level_of
 from simulation.kube.store.store import Store
 from simulation.kube.store.view import View
 from simulation.kube.world import World
@@ -35,8 +36,7 @@ from simulation.lab.inspect.release_history import (
 )
 from simulation.lab.inspect.revision_changes import Field, Inputs, text_of
 from simulation.lab.lab import Lab
-from simulation.lab.limits import OWNER_DEPTH_MAX, REVISION_FIELDS_MAX, REVISION_TEXT_MAX
-from simulation.lab.workloads import controller_of
+from simulation.lab.limits import REVISION_FIELDS_MAX, REVISION_TEXT_MAX
 
 HELM = "helm"
 """Helm's field manager, and the owner in its Secrets' labels."""
@@ -47,9 +47,7 @@ def release_of(store: Store, obj: AnyObject) -> str:
     """Return the "namespace/name" of the release that an object or its workload belongs to, or ""."""
     if key := _stored_release(obj):
         return key
-    for _ in range(OWNER_DEPTH_MAX):
-        obj = controller_of(store, obj) or obj
-    meta = obj.metadata
+    meta = top_level_of(store, obj).metadata
     name = meta.annotations.get(RELEASE_NAME)
     namespace = meta.annotations.get(RELEASE_NAMESPACE, meta.namespace)
     return f"{namespace}/{name}" if name else ""

@@ -16,9 +16,10 @@ from simulation.kube.rules import volumes
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.references import Reference
 from simulation.kube.rules.unstructured import get_map, get_string
+from simulation.kube.store.owners import CONTROLLER_KINDS
 from simulation.kube.world import World
 from simulation.lab.inspect.releases import release_of
-from simulation.lab.workloads import CONTROLLER_KINDS, WorkloadObject, template_of
+from simulation.lab.workloads import WorkloadObject, template_of
 from simulation.projection.apps import status
 from simulation.projection.apps.pods import PodGroup, PodIndex, PodSummary
 from simulation.projection.apps.wiring import RowPlan

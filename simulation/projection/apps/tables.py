@@ -13,9 +13,9 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.store.indexes import service_of_slice
+from simulation.kube.store.owners import CONTROLLER_KINDS
 from simulation.kube.world import World
 from simulation.lab.app_calls import list_calls
-from simulation.lab.workloads import CONTROLLER_KINDS
 from simulation.projection.apps.namespaces import namespace_row
 from simulation.projection.apps.pods import PodIndex
 from simulation.projection.apps.rows import ENDPOINTS_OF, PODS_OF, Input, RowBuilder

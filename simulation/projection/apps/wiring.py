@@ -28,18 +28,12 @@ from simulation.kube.rules.references import Reference, list_references
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string
 from simulation.kube.rules.volumes import claim_names
 from simulation.kube.store.indexes import owner_key
+from simulation.kube.store.owners import CONTROLLER_KINDS
 from simulation.kube.store.store import Change, Store
 from simulation.kube.world import World
 from simulation.lab.client_story import is_helm_record
 from simulation.lab.setup.initial_world import OPENS_AT
-from simulation.lab.workloads import (
-    CONTROLLER_KINDS,
-    LabelIndex,
-    Workload,
-    list_workloads,
-    object_row_key,
-    row_key,
-)
+from simulation.lab.workloads import LabelIndex, Workload, list_workloads, object_row_key, row_key
 from simulation.projection.apps.sources import find_sources, live_inputs
 from simulation.projection.deltas import Row
 

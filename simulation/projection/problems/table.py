@@ -13,15 +13,10 @@ from simulation.kube.network.ingress.tables import RULE_KINDS
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.store.owners import CONTROLLER_KINDS, controller_of
 from simulation.kube.store.store import Change, Store
 from simulation.kube.world import World
-from simulation.lab.workloads import (
-    CONTROLLER_KINDS,
-    LabelIndex,
-    Workload,
-    controller_of,
-    list_workloads,
-)
+from simulation.lab.workloads import LabelIndex, Workload, list_workloads
 from simulation.projection.deltas import Rows
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import PROBLEMS_MAX

@@ -1,5 +1,6 @@
 """The lab invents neither a success nor an outage for an app that it doesn't know."""
 
+import json
 from functools import cache
 from pathlib import Path
 
@@ -255,3 +256,17 @@ def test_a_single_request_meets_the_same_overload_as_the_traffic(command):
 def test_a_wrong_port_of_a_headless_service_is_not_an_outage():
     story = Story("kubectl -n billing set env deploy/api DB_HOST=postgres:5433", "wait 1m")
     assert story.doubts() == ["call-port"]
+
+
+def test_a_workload_that_something_else_controls_keeps_its_own_annotations():
+    story = Story(
+        "kubectl -n billing create deploy operator --image=nginx --replicas=0",
+        "kubectl -n billing set image sts/postgres postgres=ghcr.io/acme/db:1.0",
+        "kubectl -n billing annotate sts/postgres clusterlab/port=http",
+    )
+    uid = story.lab.world.store.get("Deployment", "billing/operator").metadata.uid
+    owner = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "operator", "uid": uid}
+    patch = json.dumps({"metadata": {"ownerReferences": [owner | {"controller": True}]}})
+    story.run(f"kubectl -n billing patch sts/postgres -p '{patch}'", "wait 2m")
+
+    assert story.doubts("billing/StatefulSet/postgres") == ["bad-description"]
