@@ -28,6 +28,7 @@ from simulation.kube.rules.limits import (
     DOUBTED_APPS_MAX,
     DOUBTED_ENDPOINTS_MAX,
 )
+from simulation.kube.rules.pods import selects
 from simulation.kube.store.descriptions import described_fields, description_of
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.owners import top_level_of
@@ -98,13 +99,6 @@ def _locate(world: World, pod: Pod, addresses: Iterable[Address]) -> list[Need]:
         if is_needed:
             needs.append(Need(key, address, member, service))
     return needs[:DESCRIBED_ITEMS_MAX]
-
-
-def selects(service: Service, pod: Pod) -> bool:
-    """Return whether a Service's selector matches a pod."""
-    selector, meta = service.spec.selector, pod.metadata
-    is_match = bool(selector) and (selector or {}).items() <= meta.labels.items()
-    return is_match and service.metadata.namespace == meta.namespace
 
 
 def declared_ports(world: World, pod: Pod) -> list[int]:

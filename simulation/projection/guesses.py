@@ -15,7 +15,7 @@ from simulation.kube.objects.service import Service, ServicePort
 from simulation.kube.rules.app_description import find_unknown_app
 from simulation.kube.rules.limits import DOUBTED_APPS_MAX
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.pods import is_active, is_ready
+from simulation.kube.rules.pods import is_active, is_ready, selects
 from simulation.kube.store.descriptions import description_of
 from simulation.kube.store.indexes import PODS_BY_OWNER
 from simulation.kube.store.view import View
@@ -92,7 +92,7 @@ def _row(world: World, app: str, busy: list[str], routed: dict[str, list[Service
     for pod in _sample_pods(world, app):
         container = find_unknown_app(pod.spec, world.images)
         fronts = (world.store.get(Service, key) for key in sorted({*busy, *routed}))
-        services = [each for each in fronts if each and doubts.selects(each, pod)]
+        services = [each for each in fronts if each and selects(each, pod)]
         ports = [e for each in services for e in _list_used_ports(world, pod, each, routed)]
         found |= {repr(each): each for each in doubts.find_doubts(world, pod, ports)}
         description = description_of(world.store, pod)

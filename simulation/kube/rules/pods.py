@@ -6,6 +6,7 @@ from simulation.kernel.memoize import memoize_by_identity
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.objects.meta import Condition, LabelSelector, Resources
 from simulation.kube.objects.pod import Container, Pod
+from simulation.kube.objects.service import Service
 from simulation.kube.rules.pod_resources import pod_level_resources
 
 TERMINAL_PHASES = ("Succeeded", "Failed")
@@ -103,6 +104,13 @@ def matches_selector(selector: LabelSelector | None, labels: dict[str, str]) -> 
         _OPERATORS[each.operator](labels.get(each.key), each.values)
         for each in selector.match_expressions
     )
+
+
+def selects(service: Service, pod: Pod) -> bool:
+    """Return whether a Service's selector matches a pod. A Service without a selector matches none."""
+    selector, meta = service.spec.selector, pod.metadata
+    in_same_namespace = meta.namespace == service.metadata.namespace
+    return bool(selector and in_same_namespace and selector.items() <= meta.labels.items())
 
 
 def _parse_number(text: str | None) -> int:

@@ -22,7 +22,7 @@ from simulation.kube.network.policy_rules import (
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
-from simulation.kube.rules.pods import is_active
+from simulation.kube.rules.pods import is_active, selects
 from simulation.kube.world import World
 from simulation.lab.diagnosis.policies import list_allowed
 from simulation.projection.deltas import Row, Rows
@@ -83,11 +83,8 @@ def _sample_pods(world: World) -> dict[str, Pod]:
 
 
 def _selects(world: World, key: str, pod: Pod) -> bool:
-    if key.partition("/")[0] != pod.metadata.namespace:
-        return False
     service = world.store.get(Service, key)
-    selector = service.spec.selector if service is not None else None
-    return bool(selector and selector.items() <= pod.metadata.labels.items())
+    return service is not None and selects(service, pod)
 
 
 def _port(app: str, pod: Pod) -> DestinationPort:

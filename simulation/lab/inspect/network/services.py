@@ -9,7 +9,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service, ServicePort
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.pods import is_finished
+from simulation.kube.rules.pods import is_finished, selects
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, SLICES_BY_SERVICE
 from simulation.kube.world import World
 from simulation.lab.diagnosis.services import diagnose_pods, diagnose_selector, match_ports
@@ -58,7 +58,7 @@ def explain_no_endpoints(world: World, service: Service, port: ServicePort | Non
     if not selector:
         return {"reason": "no-selector"}
     pods = [each for each in _pods(world, service.metadata.namespace) if not is_finished(each)]
-    if selected := [each for each in pods if _selects(service, each)]:
+    if selected := [each for each in pods if selects(service, each)]:
         cause = diagnose_pods(world, selected, port)
     else:
         namespace = service.metadata.namespace
@@ -101,7 +101,7 @@ def suggest_request(world: World, service: Service) -> Json:
         (each for each in charge_each(world.store.list(Pod), 3) if can_send(world, each)),
         key=lambda each: (
             each.metadata.namespace in SYSTEM_NAMESPACES,
-            _selects(service, each),
+            selects(service, each),
             each.metadata.namespace != namespace,
         ),
         default=None,
@@ -120,7 +120,7 @@ def suggest_url(world: World, sender: Pod | None) -> str:
     ]
     if sender is not None and services:
         namespace = sender.metadata.namespace
-        best = min(services, key=lambda e: (e.metadata.namespace != namespace, _selects(e, sender)))
+        best = min(services, key=lambda e: (e.metadata.namespace != namespace, selects(e, sender)))
         return service_url(best, namespace)
     for _, _, rule in list_rules(world):
         return str(rule["url"])
@@ -143,9 +143,3 @@ def service_url(service: Service, namespace: str) -> str:
 
 def _pods(world: World, namespace: str) -> list[Pod]:
     return [pod for _, pod in charge_each(world.store.by(PODS_BY_NAMESPACE, namespace), 5)]
-
-
-def _selects(service: Service, pod: Pod) -> bool:
-    selector, meta = service.spec.selector, pod.metadata
-    in_same_namespace = meta.namespace == service.metadata.namespace
-    return bool(selector and in_same_namespace and selector.items() <= meta.labels.items())
