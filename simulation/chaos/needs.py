@@ -9,13 +9,12 @@ from simulation.chaos.data_stores import DataVolume, is_cache
 from simulation.chaos.quorum import is_quorum_system, majority_of
 from simulation.chaos.report import DATA_LOSS, App, reason
 from simulation.kernel.reasons import Reason
+from simulation.kube.doubts import guessed_rps
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment
-from simulation.kube.rules.app_description import find_unknown_app
 from simulation.kube.rules.volumes import claim_names
-from simulation.kube.store.descriptions import description_of
 from simulation.kube.world import World
 from simulation.lab.workloads import Workload
 
@@ -31,7 +30,8 @@ def add_needs(
     services = {each for app in app_list for each in app.services}
     caches, updated_apps = [], []
     for app in app_list:
-        app = replace(app, guessed_rps=_guessed_rps(world, app))
+        if pods := apps.pods_of(world, app.key):
+            app = replace(app, guessed_rps=guessed_rps(world, pods[0]))
         workload = None if app.broken else apps.find_workload(world, app.key)
         if workload:
             app = _describe(world, app, workload, settings[app.key], services)
@@ -48,14 +48,6 @@ def add_needs(
     if caches:
         notes.append(reason("caches", apps=", ".join(caches)))
     return updated_apps
-
-
-def _guessed_rps(world: World, app: App) -> int:
-    for pod in apps.pods_of(world, app.key)[:1]:
-        container = find_unknown_app(pod.spec, world.images)
-        if container and not description_of(world.store, pod).requests_per_core:
-            return world.images.profile(container.image).capacity_rps
-    return 0
 
 
 def _describe(

@@ -29,6 +29,7 @@ from simulation.kube.rules.limits import (
     DOUBTED_ENDPOINTS_MAX,
 )
 from simulation.kube.rules.pods import selects
+from simulation.kube.rules.serving import server_of
 from simulation.kube.store.descriptions import described_fields, description_of
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.owners import top_level_of
@@ -108,6 +109,15 @@ def declared_ports(world: World, pod: Pod) -> list[int]:
     app = find_unknown_app(pod.spec, world.images)
     variable = settings_of(world, pod, app)[0].get("PORT") if app else None
     return [*dict.fromkeys((*ports, *(app_description.parse_field("port", variable) or ())))]
+
+
+def guessed_rps(world: World, pod: Pod) -> int:
+    """Return a pod's requests per second per core if that figure is only a guess, or else 0."""
+    server = server_of(pod)
+    if not app_description.is_unknown(server, world.images):
+        return 0
+    is_described = description_of(world.store, pod).requests_per_core
+    return 0 if is_described else world.images.profile(server.image).capacity_rps
 
 
 def check_ports(world: World, pod: Pod, ports: Iterable[int | None]) -> Iterator[Reason]:

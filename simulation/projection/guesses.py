@@ -90,18 +90,15 @@ def _row(world: World, app: str, busy: list[str], routed: dict[str, list[Service
     found: dict[str, Reason] = {}
     row: Row = {}
     for pod in _sample_pods(world, app):
-        container = find_unknown_app(pod.spec, world.images)
         fronts = (world.store.get(Service, key) for key in sorted({*busy, *routed}))
         services = [each for each in fronts if each and selects(each, pod)]
         ports = [e for each in services for e in _list_used_ports(world, pod, each, routed)]
         found |= {repr(each): each for each in doubts.find_doubts(world, pod, ports)}
-        description = description_of(world.store, pod)
-        if container:
-            guessed_rps = world.images.profile(container.image).capacity_rps
+        if find_unknown_app(pod.spec, world.images):
             row = {
                 "services": [key for key in map(key_of, services) if key in busy],
-                "is_described": None not in description,
-                "guessed_rps": 0 if description.requests_per_core else guessed_rps,
+                "is_described": None not in description_of(world.store, pod),
+                "guessed_rps": doubts.guessed_rps(world, pod),
             }
     if not (found or (row and row["services"])):
         return {}

@@ -7,6 +7,7 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules import app_description
 from simulation.kube.rules.app_description import NONE, PREFIX, VARIABLE
 from simulation.kube.rules.container_process import memory_budget
+from simulation.kube.rules.serving import server_of
 from simulation.kube.store.descriptions import described_fields
 from simulation.kube.world import World
 from simulation.lab.workloads import Workload, is_top_level
@@ -41,7 +42,8 @@ def describe_guesses(world: World, obj: AnyObject) -> Json | None:
         ", ".join(dict.fromkeys(names)) or NONE,
         f"{profile.ready_after}ms",
         format_binary_si(profile.memory_under(memory_budget(pod, app))),
-        str(profile.capacity_rps),
+        # The container that serves the requests may be a known one, such as a proxy.
+        str(world.images.profile(server_of(pod).image).capacity_rps),
     )
     described = described_fields(world.store, pod)
     return {

@@ -6,7 +6,7 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.rules.unstructured import get_string
 from simulation.kube.world import World
-from simulation.machines.machine import Process, processes_of
+from simulation.machines.machine import OTHER_PORTS, Process, processes_of
 from simulation.projection.deltas import Row, Rows
 from simulation.projection.subjects.parts import shorten, truncate_list, user_objects
 
@@ -42,7 +42,7 @@ def _pod(world: World, pod: Pod) -> Row:
 def _container(pod: Pod, spec: Container, process: Process | None) -> Row:
     statuses = (*pod.status.container_statuses, *pod.status.init_container_statuses)
     status = next((each for each in statuses if each.name == spec.name), None)
-    listening = process.ports if process else None
+    listening = [each for each in process.ports or () if each != OTHER_PORTS] if process else []
     return {
         "name": spec.name,
         "image": shorten(spec.image),

@@ -270,3 +270,14 @@ def test_a_workload_that_something_else_controls_keeps_its_own_annotations():
     story.run(f"kubectl -n billing patch sts/postgres -p '{patch}'", "wait 2m")
 
     assert story.doubts("billing/StatefulSet/postgres") == ["bad-description"]
+
+
+def test_an_unknown_sidecar_doesnt_make_a_known_servers_capacity_a_guess():
+    nginx = {"name": "api", "image": "nginx", "readinessProbe": None, "livenessProbe": None}
+    sidecar = {"name": "agent", "image": "ghcr.io/acme/agent:1.0"}
+    patch = json.dumps({"spec": {"template": {"spec": {"containers": [nginx, sidecar]}}}})
+    story = Story(f"kubectl -n billing patch deploy/api -p '{patch}'", "wait 2m")
+
+    assert story.folder.snapshot()["guess"][API]["guessed_rps"] == 0
+    # Confirming the inspector's figure leaves nginx's capacity as it is.
+    assert story.card()["fields"][-1]["guess"] == "10000"

@@ -39,3 +39,12 @@ def test_no_container_runs_on_a_machine_that_is_off():
     lab.submit(commands.parse({"do": "power-off", "node": "worker-3"}), "off", "visitor")
 
     assert [each["started"] for each in pay_pods(lab)[0]["containers"]] == [None]
+
+
+def test_an_unknown_image_has_only_the_ports_that_it_declares():
+    lab = a_lab()
+    run(lab, "kubectl run api --image=ghcr.io/acme/invoices:1.8.2 --port=8000")
+    lab.advance(lab.now + MINUTE)
+
+    (container,) = inside.read(lab.world)["default/api"]["containers"]
+    assert container["started"] and container["ports"] == [8000]
