@@ -52,7 +52,9 @@ def generate_files(
     removals, rewrites = _withhold_files(sandbox, outline, solution)
     setup += _keep_working(sandbox, removals, warnings)
     routes = sandbox.lab.world.traffic.state.routes
-    traffic = [load_command(name, each.rps) for name, each in routes.items() if each.rps]
+    traffic = [
+        load_command(name, each.rps, each.allows_404) for name, each in routes.items() if each.rps
+    ]
     lines = [
         *filter(TERMINAL_SETTING.fullmatch, setup),
         *rewrites,

@@ -67,6 +67,12 @@ def load_command(route: str, rps: int, is_guessed: bool = False) -> str:
     return f"{command} --allow-404" if is_guessed else command
 
 
+def rate_command(world: World, route: str, rps: int) -> str:
+    """Return the command that changes a route's rate, but not whether its 404s count as served."""
+    current = world.traffic.state.routes.get(route)
+    return load_command(route, rps, current is not None and current.allows_404)
+
+
 class _Planner:
     def __init__(self, world: World, plan: Plan, rules: Rules) -> None:
         self._world, self._apps = world, [each for each in plan.apps if not each.broken]
@@ -149,7 +155,7 @@ class _Planner:
     def traffic(self, steady: list[str]) -> Iterator[Failure]:
         routes = self._world.traffic.state.routes
         commands = [
-            load_command(name, routes[name].rps * SURGE_FACTOR, routes[name].allows_404)
+            rate_command(self._world, name, routes[name].rps * SURGE_FACTOR)
             + " --ramp=5m"
             + (" --keep" if routes[name].keep_alive else "")
             for name in dict.fromkeys(name for app in self._apps for name in app.routes)

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from simulation.chaos import apps as chaos_apps
 from simulation.chaos.app_settings import read_app_settings
-from simulation.chaos.failures import load_command
+from simulation.chaos.failures import rate_command
 from simulation.chaos.limits import CHAOS_NODES_MAX
 from simulation.chaos.needs import add_needs
 from simulation.chaos.planning import wait_until_steady
@@ -60,7 +60,7 @@ def set_up_match(before: Snapshot, repeats: list[RepeatableAction]) -> Match:
     """Set up a rematch for an outage's most damaging action. Raise Refused if no change to an app would help."""
     world = before.thaw().world
     by_target = {each.target: each for each in repeats[:CHAOS_NODES_MAX]}
-    failures = (build_failure(each, target) for target, each in by_target.items())
+    failures = (build_failure(world, each, target) for target, each in by_target.items())
     first = _run_worst_trial(before, _find_apps(world), failures)
     if not first.lost:
         weakness = next(iter(first.result.weaknesses), None)
@@ -76,7 +76,7 @@ def set_up_match(before: Snapshot, repeats: list[RepeatableAction]) -> Match:
     # An attempt is tested against its worst target, so the unchanged lab has to be too.
     if other_targets := [e for e in list_targets(world, repeat, weak_apps) if e != repeat.target]:
         other = _run_worst_trial(
-            before, first.apps, (build_failure(repeat, each) for each in other_targets)
+            before, first.apps, (build_failure(world, repeat, each) for each in other_targets)
         )
         if compare(first.lost, other) == WORSE:
             first = other
@@ -91,8 +91,7 @@ def judge_attempt(match: Match, changed: Snapshot) -> Verdict:
     runner = open_copy(changed)
     world = runner.lab.world
     traffic = dict.fromkeys(world.traffic.state.routes, 0) | match.traffic
-    guessed = {name for name, each in world.traffic.state.routes.items() if each.allows_404}
-    runner.run([load_command(name, rps, name in guessed) for name, rps in traffic.items()])
+    runner.run([rate_command(world, name, rps) for name, rps in traffic.items()])
     wait_until_steady(runner)
     apps = _find_apps(world)
     for each in match.first.apps:
@@ -102,7 +101,8 @@ def judge_attempt(match: Match, changed: Snapshot) -> Verdict:
     require_same_data(match.databases, databases)
     start = Snapshot.take_uncompressed(runner.lab)
     failures = (
-        build_failure(match.repeat, e) for e in list_targets(world, match.repeat, match.weak_apps)
+        build_failure(world, match.repeat, e)
+        for e in list_targets(world, match.repeat, match.weak_apps)
     )
     trial = _run_worst_trial(start, apps, failures)
     outcome = compare(match.first.lost, trial)

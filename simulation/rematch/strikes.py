@@ -4,7 +4,7 @@ from collections import Counter
 from shlex import quote
 
 from simulation.chaos.apps import is_live, pods_of
-from simulation.chaos.failures import DRAIN_FLAGS, RECOVERY, load_command
+from simulation.chaos.failures import DRAIN_FLAGS, RECOVERY, rate_command
 from simulation.chaos.limits import CHAOS_NODES_MAX
 from simulation.chaos.report import TRAFFIC, ZONE, App, Failure
 from simulation.kube.faults.repeats import RepeatableAction
@@ -21,11 +21,12 @@ COMMANDS = {
 }
 
 
-def build_failure(repeat: RepeatableAction, target: str) -> Failure:
+def build_failure(world: World, repeat: RepeatableAction, target: str) -> Failure:
     """Return the failure that repeats an action on a node, a zone or a route."""
     key, params = repeat.action.reason.key, repeat.action.reason.params
     if repeat.kind == TRAFFIC:
-        command = load_command(target, int(params["rps"])) + (RAMP if key == "load-changes" else "")
+        command = rate_command(world, target, int(params["rps"]))
+        command += RAMP if key == "load-changes" else ""
     else:
         command = COMMANDS[key].format(quote(target))
     return Failure(target, repeat.kind, repeat.action.reason, (command, RECOVERY))

@@ -1,7 +1,5 @@
 """A challenge's verdict: its grade, unless the learner's lab does worse than the untouched one."""
 
-from shlex import quote
-
 from clusterlab.content.challenges.results import Meter, Score, measure_untouched
 from clusterlab.content.tasks.grader import (
     CheckResult,
@@ -12,6 +10,7 @@ from clusterlab.content.tasks.grader import (
 )
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import NO_WORSE, STAYS_HEALTHY, Task
+from simulation.chaos.failures import rate_command
 from simulation.scenarios.recording import Recording
 from simulation.scenarios.runner import Snapshot
 
@@ -60,7 +59,7 @@ def _with_same_traffic(task: Task, start: Snapshot, final: Snapshot) -> Snapshot
     sandbox, routes = open_sandbox(start, task.files), final.thaw().world.traffic.state.routes
     sandbox.run(
         [
-            f"load {routes[name].rps}/s {quote(f'http://{name}')}"
+            rate_command(sandbox.lab.world, name, routes[name].rps)
             for name, each in sandbox.lab.world.traffic.state.routes.items()
             if name in routes and routes[name].rps != each.rps
         ]

@@ -10,7 +10,7 @@ from contextlib import suppress
 from msgspec import UNSET
 
 from clusterlab.content.tasks.schema import Task
-from simulation.chaos.failures import load_command
+from simulation.chaos.failures import rate_command
 from simulation.kube.faults.disks import is_disk_slow
 from simulation.kube.kubelet.status.status_manager import sync_pod_status
 from simulation.kube.objects.pod import Pod
@@ -48,7 +48,7 @@ def undo_faults(sandbox: Runner, opening: TaskBaseline) -> bool:
     for name, route in world.traffic.state.routes.items():
         rps = opening.traffic.get(name, 0)
         if rps is not None and (route.rps != rps or route.load_pattern):
-            lines.append(load_command(name, rps))
+            lines.append(rate_command(world, name, rps))
     had_leaks = _undo_leaks(world)
     for line in lines:
         # Powering a machine on also starts its processes, so a later repair may have nothing to do.
