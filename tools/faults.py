@@ -15,7 +15,7 @@ TABLE = re.compile(re.escape(HEAD) + r"(?:\|.*\n)*")
 def row(fault: FaultDeclaration) -> str:
     """Return a fault's table row."""
     usage = fault.usage.replace("|", "\\|")
-    effect = re.sub(r"--[a-z-]+", r"`\g<0>`", fault.description)
+    effect = re.sub(r"--[a-z0-9-]+", r"`\g<0>`", fault.description)
     aliases = "".join(f" `{alias}` is an alias." for alias in fault.aliases)
     return f"| `{usage}` | {effect}{aliases} |\n"
 

@@ -1,6 +1,6 @@
 """`deployment NAME [APP…] [OPTION…]`: the close-up of a Deployment: the pods that it wants and has, and its template.
 
-The pods of any other app that it names stand beside them, faded.
+If you name other apps, their pods are drawn too, but faded.
 
 - `loop` adds the controller's latest decision: how many pods it wanted, how many it counted, and what it did.
   It's hidden while the step withholds its `explanations`.
@@ -8,7 +8,7 @@ The pods of any other app that it names stand beside them, faded.
 - `rollout` lists the pods that the latest rollout created and deleted, in order.
 - `suffixes` labels each pod with the end of its name instead of its image's tag, and marks the new ones.
 - `customers` adds how the requests to its Service are doing.
-- `versions` and `stored` change nothing, because it always has the tags and the control plane.
+- `versions` and `stored` change nothing, because the figure always shows the tags and the control plane.
 """
 
 from collections.abc import Sequence

@@ -1,12 +1,12 @@
 """`ingress [URL] [SERVICE…] [options]`: the ingress controller, its rules, and their Services and pods.
 
-A URL adds a customer, who is highlighted as `browser`, and marks the rule that matches its address. `later` works as it does for `browser`. Naming
-Services leaves out the others.
+A URL adds a customer, and marks the rule that matches the customer's address. To highlight the customer, use the
+name `browser`. `later` works as it does for the figure `browser`. Naming Services leaves out the others.
 
-`plain` hides each rule's traffic, and the controller while it's running. `ports` adds the ports of the rules and the Services. `nginx`
-shows the equivalent nginx configuration instead of the Services. `from=WORKLOAD` adds a call from that workload
-to the first Service. `tls=NAME` shows the files NAME.crt and NAME.key and the host's Secret instead of the
-Services.
+`plain` hides each rule's traffic, and the controller while it's running. `ports` adds the ports of the rules and
+the Services. `nginx` shows the equivalent nginx configuration instead of the Services. `from=WORKLOAD` adds a call
+from that workload to the first Service. `tls=NAME` shows the files NAME.crt and NAME.key and the host's Secret
+instead of the Services.
 """
 
 from collections.abc import Sequence

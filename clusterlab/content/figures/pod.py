@@ -2,7 +2,7 @@
 
 - `calls` adds the ports, and draws the learner's latest request in the terminal, if it came from the first workload.
 - `outside` adds the learner's computer, outside the cluster, and the latest request from there.
-- `images` adds each container's image, which a single pod without other options has anyway.
+- `images` adds each container's image. A single pod without other options always shows its images.
 - `uptime` adds how long each container has been running, and how often it has restarted.
 - `volumes` adds the volumes that the containers mount, and each emptyDir's mount paths and first file.
 - `requests` adds each container's CPU request.

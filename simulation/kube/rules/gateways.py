@@ -150,7 +150,7 @@ def _allows(view: Reader, gateway: Unsimulated, listener: Json, namespace: str) 
     protocol = get_string(listener, "protocol")
     if "HTTPRoute" not in (allowed_kinds(listener) or ["HTTPRoute"]):
         return False
-    # The built-in class treats an unknown protocol as HTTP.
+    # The built-in controller treats an unknown protocol as HTTP.
     if protocol in ("TCP", "TLS", "UDP") or (
         protocol not in HTTP_PROTOCOLS and has_own_proxy(view, gateway)
     ):

@@ -127,7 +127,7 @@ IGNORED_BY_BUILT_IN_CLASS: dict[str, Note] = {
     "HTTPRouteRule.timeouts": Note("field-envoy-only"),
     "HTTPBackendRef.filters": Note("field-backend-filters", _has_url_filter),
 }
-"""Fields that Envoy Gateway acts on, but the built-in GatewayClass doesn't."""
+"""Fields that Envoy Gateway acts on, but the built-in Gateway controller doesn't."""
 
 INERT_FIELDS = (
     # The API server copies these into a field that is simulated, or requires that they agree with one.
@@ -180,7 +180,7 @@ def ignored_field_notes(cluster: CoreCluster, obj: AnyObject) -> list[Message]:
     if kind not in COVERED_KINDS:
         return []
     table = IGNORED_FIELDS | (
-        IGNORED_BY_BUILT_IN_CLASS if _uses_built_in_class(cluster, obj) else {}
+        IGNORED_BY_BUILT_IN_CLASS if _uses_built_in_controller(cluster, obj) else {}
     )
     spec = strip_token_volume(to_json(obj, cluster.calendar)).get("spec")
     paths: dict[tuple[str, str], str] = {}
@@ -207,8 +207,8 @@ def _find_ignored(
             yield from _find_ignored(table, element_type(types.get(field, "")), child, child_path)
 
 
-def _uses_built_in_class(cluster: CoreCluster, obj: AnyObject) -> bool:
-    """Return whether an object is a Gateway of the built-in class, or a route of such a Gateway."""
+def _uses_built_in_controller(cluster: CoreCluster, obj: AnyObject) -> bool:
+    """Return whether an object is a Gateway of the built-in controller, or a route of such a Gateway."""
     if not isinstance(obj, Unsimulated):
         return False
     references = get_maps(get_map(obj.rest, "spec"), "parentRefs")

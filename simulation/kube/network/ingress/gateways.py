@@ -1,6 +1,6 @@
 """Translates Gateways and HTTPRoutes into the same locations and certificates as Ingresses.
 
-Follows the Gateway API v1 specification. The ingress controllers serve the rules of the built-in class,
+Follows the Gateway API v1 specification. The ingress controllers serve the classes that name the built-in controller,
 and Envoy Gateway's proxies serve the rest.
 """
 
@@ -65,7 +65,7 @@ class RouteAttachment(Record):
 
 
 def build_gateway_rules(view: View) -> list[RouteRule]:
-    """Return the locations that the ingress controllers serve for the built-in class."""
+    """Return the locations that the ingress controllers serve as the built-in Gateway controller."""
     return [rule for place, rule in list_gateway_rules(view) if not place.listener]
 
 
