@@ -7,7 +7,9 @@ import { describePod, type PodStatus } from "../../../cluster/status.ts";
 import { Thing, type ThingProps } from "../../figures/kit/parts.tsx";
 import { type KeyedPod, useView } from "../../figures/kit/view.ts";
 import { Clerk } from "../../stage/clerk.tsx";
+import { CubeEdges } from "../../stage/icons.tsx";
 import type { Stall } from "../../stage/model/scene.ts";
+import { Tree } from "../../stage/scenery.tsx";
 import styles from "./art.module.css";
 
 interface CubeProps extends ThingProps {
@@ -17,13 +19,22 @@ interface CubeProps extends ThingProps {
   load?: Stall["load"];
   /** It stands for this many that look alike. */
   count?: number;
+  /** It stands in the lamplight, which is `--lamp-height` tall. */
+  hasLamp?: boolean;
 }
 
 /** A cube with a face, above its children. Set its size with `--cube`. */
-export function Cube({ status = "ok", color, load = "serving", count = 1, children, ...rest }: CubeProps): VNode {
+export function Cube(props: CubeProps): VNode {
+  const { status = "ok", color, load = "serving", count = 1, hasLamp, children, ...rest } = props;
   const stall = { load, protections: [] } as unknown as Stall;
   return (
-    <Thing {...rest} class={classes(styles.cube, rest.class)} style={{ "--app": color, ...rest.style }} data-faces>
+    <Thing
+      {...rest}
+      class={classes(styles.cube, rest.class)}
+      style={{ "--app": color, ...rest.style }}
+      data-lamp={hasLamp || undefined}
+      data-faces
+    >
       <Clerk block={{ key: "", name: "", status, size: 0, marks: [], stall }} />
       {count > 1 && <b class={styles.count}>×{count}</b>}
       {children}
@@ -48,9 +59,45 @@ export function PodCube({ pod, ...rest }: CubeProps & { pod: KeyedPod }): VNode 
   );
 }
 
+/** A pod that's wanted, but isn't there. */
+export const MissingCube = (props: ThingProps): VNode => (
+  <Thing {...props} class={classes(styles.cube, props.class)} data-missing>
+    <svg viewBox="0 0 24 24" aria-hidden="true">
+      <CubeEdges />
+    </svg>
+    {props.children}
+  </Thing>
+);
+
+interface CrateProps extends ThingProps {
+  color?: string;
+  state?: "running" | "idle" | "down";
+}
+
+/** A container is a ribbed shipping box. `--depth` sets how much of its top and side shows. */
+export const Crate = ({ color, state = "running", ...rest }: CrateProps): VNode => (
+  <Thing
+    {...rest}
+    class={classes(styles.crate, rest.class)}
+    style={{ "--paint": color, ...rest.style }}
+    data-crate={state}
+  />
+);
+
+/** The white plate that a container's name is written on. */
+export const Plate = (props: ThingProps): VNode => <Thing {...props} class={classes(styles.plate, props.class)} />;
+
+/** The pointed end of a tag or a sign. It stretches with its text. */
+const Tip = (): VNode => (
+  <svg class={styles.tip} viewBox="0 0 10 20" preserveAspectRatio="none" aria-hidden="true">
+    <path d="M0 0l10 10-10 10" />
+  </svg>
+);
+
 /** A label. Those that match are gold, so they look alike. */
 export const Tag = ({ isMatch, ...rest }: ThingProps & { isMatch?: boolean }): VNode => (
   <Thing {...rest} class={classes(styles.tag, rest.class)} data-match={isMatch || undefined}>
+    <Tip />
     <code>{rest.children}</code>
   </Thing>
 );
@@ -64,13 +111,22 @@ interface FloorProps extends ThingProps {
   /** The machine's name, and whatever else goes in its office on the right. */
   office?: ComponentChildren;
   isOff?: boolean;
+  /** Its left wall has a gap for customers. */
+  hasDoor?: boolean;
+  /** Its name is written on the walkway, which leaves the office's room to the pods. */
+  hasPlaque?: boolean;
 }
 
 /** A machine. Its children stand on the floor, in a row. */
-export const Floor = ({ office, isOff, children, ...rest }: FloorProps): VNode => (
-  <Thing {...rest} class={classes(styles.floor, rest.class)} data-off={isOff || undefined}>
+export const Floor = ({ office, isOff, hasDoor, hasPlaque, children, ...rest }: FloorProps): VNode => (
+  <Thing
+    {...rest}
+    class={classes(styles.floor, rest.class)}
+    data-off={isOff || undefined}
+    data-door={hasDoor || undefined}
+  >
     <div data-wall>{children}</div>
-    {office && <div data-office>{office}</div>}
+    {office && <div data-office={hasPlaque ? "plaque" : ""}>{office}</div>}
   </Thing>
 );
 
@@ -79,6 +135,7 @@ export const Signpost = ({ kind, name, children, ...rest }: ThingProps & { kind?
   <Thing {...rest} class={classes(styles.signpost, rest.class)}>
     <span data-sign>
       {kind && <small>{kind}</small>} <b>{name}</b>
+      <Tip />
     </span>
     {children}
   </Thing>
@@ -86,3 +143,13 @@ export const Signpost = ({ kind, name, children, ...rest }: ThingProps & { kind?
 
 /** A white board with an outline. */
 export const Board = (props: ThingProps): VNode => <Thing {...props} class={classes(styles.board, props.class)} />;
+
+/** The pavement, from the top of a scene's grid area "ground", or `--ground` above its bottom, to the picture's edges. */
+export const Ground = (): VNode => <i class={styles.ground} />;
+
+export const Trees = (props: { class?: string }): VNode => (
+  <span class={classes(styles.trees, props.class)}>
+    <Tree />
+    <Tree />
+  </span>
+);
