@@ -1,15 +1,16 @@
 """Grades the work on a task again, with the task's current checks."""
 
+import copy
+
 import msgspec
 from django.db import transaction
 from django.db.models import F, Q, QuerySet
 from msgspec.structs import replace
 
 from clusterlab.authoring.registry import find_task, is_authored
-from clusterlab.content.tasks.grader import Grade, grade
 from clusterlab.content.tasks.schema import Task
 from clusterlab.practice import coursework, grading
-from clusterlab.practice.models import GRADED, IS_ALERT, Attempt, AttemptTask, SavedWork
+from clusterlab.practice.models import IS_ALERT, Attempt, AttemptTask, SavedWork
 
 
 class NotRegraded(Exception):
@@ -35,19 +36,21 @@ def _criteria(task: Task) -> dict[str, object]:
     return {name: getattr(task.definition, name) for name in ("checks", "cycle", "healthy")}
 
 
-def grade_again(row: AttemptTask) -> tuple[Task, Grade | None]:
+def grade_again(row: AttemptTask) -> tuple[Task, grading.Graded | None]:
     """Return a row's task with the current checks, and the grade that its saved work gets, if it has any."""
     current = find_task(row.name, row.task.seed, row.task.variables)
     if current is None:
         raise NotRegraded("The task no longer works with this attempt's variables.")
     task, work = _with_checks(row.task, current), SavedWork.objects.filter(task=row).first()
-    if row.cutoff or work is None or work.final_snapshot is None:
+    if row.cutoff or work is None or not work.final:
         return task, None
-    return task, grade(task, work.start_snapshot, work.final_snapshot)
+    revised = copy.copy(row)
+    revised.task, revised.variant = task, msgspec.to_builtins(task)
+    return task, grading.grade_work(revised, work)
 
 
 @transaction.atomic
-def save(row: AttemptTask, task: Task, result: Grade | None) -> None:
+def save(row: AttemptTask, task: Task, result: grading.Graded | None) -> None:
     """Replace a row's checks and grade. Work that is newer than `result` goes to the grader with the new checks."""
     Attempt.objects.select_for_update().filter(pk=row.attempt_id).first()
     this = AttemptTask.objects.filter(pk=row.pk)
@@ -62,15 +65,13 @@ def save(row: AttemptTask, task: Task, result: Grade | None) -> None:
         return
     is_checked = row.checks_used and not row.is_held
     this.update(
-        result=msgspec.to_builtins(result),
-        checked_result=msgspec.to_builtins(result) if is_checked else None,
-        points=result.points,
-        status=GRADED,
+        **result.fields,
+        checked_result=result.fields["result"] if is_checked else None,
         # A worker may be retrying this task with the old checks.
         revision=F("revision") + 1,
         grade_at=None,
     )
-    is_lower = result.points * row.max_points < (row.points or 0) * task.points
+    is_lower = result.grade.points * row.max_points < (row.points or 0) * task.points
     lowered = AttemptTask.objects.get(pk=row.pk) if is_lower else None
     coursework.attempt_changed.send(AttemptTask, attempt=row.attempt, lowered=lowered)
 

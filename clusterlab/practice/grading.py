@@ -1,10 +1,14 @@
 """Grades tasks in the background. A task is waiting for its grade while it has a `grade_at`."""
 
+from collections.abc import Callable
+from typing import NamedTuple
+
 import msgspec
 from django.db import transaction
 from django.db.models import F, QuerySet
 
 from clusterlab import clock
+from clusterlab.content.tasks.grader import Grade
 from clusterlab.jobs import lease, queues
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import GRADING, INTERACTIVE, Job
@@ -19,12 +23,31 @@ from clusterlab.practice.models import (
     AttemptTask,
     SavedWork,
 )
+from simulation.kernel.records import Json
 from simulation.kernel.units import MINUTE
 from simulation.scenarios.runner import TooMuchWork
 
 
 class Superseded(Exception):
     """The task was reset, deleted or submitted again while it was being graded."""
+
+
+class Graded(NamedTuple):
+    """A grade, and the fields of its task that store it."""
+
+    grade: Grade
+    fields: Json
+
+
+def grade_work(
+    row: AttemptTask, work: SavedWork, pause: Callable[[], None] = lambda: None
+) -> Graded:
+    """Grade a task's saved work as its kind does. The first grade and every regrade come from here."""
+    kind, final = kind_of(row), work.final_snapshot
+    assert final is not None
+    grade = kind.grade(row, work.start_snapshot, final, pause)
+    fields = {"status": GRADED, "result": msgspec.to_builtins(grade), "points": grade.points}
+    return Graded(grade, fields | (kind.keep_pass(final) if grade.has_passed else {}))
 
 
 def request_grade(
@@ -146,12 +169,7 @@ def grade_task(pk: int, revision: int) -> None:
             coursework.attempt_changed.send(AttemptTask, attempt=row.attempt)
 
     try:
-        work = _save_work(row)
-        assert work.final_snapshot is not None
-        kind = kind_of(row)
-        result = kind.grade(row, work.start_snapshot, work.final_snapshot, stop_if_superseded)
-        won = kind.keep_pass(work.final_snapshot) if result.has_passed else {}
-        finish(status=GRADED, result=msgspec.to_builtins(result), points=result.points, **won)
+        finish(**grade_work(row, _save_work(row), stop_if_superseded).fields)
     except TooMuchWork:
         # The budget is deterministic, so another try would end the same way.
         finish(status=NOT_GRADED, result=None, points=None)

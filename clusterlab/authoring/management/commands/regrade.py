@@ -42,4 +42,4 @@ def _regrade(row: AttemptTask) -> str:
     if result is None:
         return f"{row}: will be graded with the new checks"
     before = "not graded" if row.points is None else f"{row.points}/{row.max_points}"
-    return f"{row}: {before} -> {result.points}/{task.points}"
+    return f"{row}: {before} -> {result.grade.points}/{task.points}"

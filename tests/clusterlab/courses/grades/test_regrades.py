@@ -1,10 +1,12 @@
 """Regrading an assignment from the browser."""
 
 import pytest
+from msgspec.structs import replace
 
 from clusterlab.authoring.models import AuthoredTask
 from clusterlab.courses.models import EXAM, Change
 from clusterlab.jobs.models import Job
+from clusterlab.practice.kinds import KINDS, Kind
 from tests.support.server.assignments import Learner
 from tests.support.server.author import DEFINITION, TEXT, Author
 from tests.support.server.candidate import TASK, run_jobs
@@ -38,6 +40,34 @@ def test_a_regrade_uses_the_corrected_checks_in_one_assignment_only():
     assert mine.grade.points == 0
     assert regrade(mine).count("“Homework” from 0 to 10") == 1
     assert (mine.grade.points, other.grade.points) == (10, 0)
+
+
+class HalfCredit(Kind):
+    name = "half-credit"
+
+    def claims(self, task):
+        return True
+
+    def grade(self, row, start, final, pause):
+        grade = super().grade(row, start, final, pause)
+        return replace(grade, points=grade.points // 2)
+
+    def keep_pass(self, final):
+        return {"won_shop": "kept"}
+
+
+def test_a_regrade_gives_what_the_kind_of_exercise_gives_new_work(monkeypatch):
+    monkeypatch.setitem(KINDS, HalfCredit.name, HalfCredit())
+    author = Author()
+    author.upload()
+    early = hand_in(author.task, "kubectl create configmap coffee")
+    author.edit({"task.yaml": DEFINITION.replace("tea", "coffee")})
+    late = hand_in(author.task, "kubectl create configmap coffee")
+
+    regrade(early)
+
+    assert 0 < early.grade.points == late.grade.points < 10
+    assert early.row.won_shop == late.row.won_shop == "kept"
 
 
 def test_an_open_attempt_gets_the_new_requirements_and_a_note():
