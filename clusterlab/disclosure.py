@@ -2,8 +2,12 @@
 
 Every page, query, download and class asks `disclose`, and the server leaves out whatever it withholds. The apps that
 have a reason to withhold something, such as courses, register a rule.
+
+An open socket remembers whether its cause is withheld. A rule that withholds causes must therefore announce the writes
+that change its answer (labs/rule_changes.py), and register the dates that do.
 """
 
+import math
 from collections.abc import Callable, Sequence
 from itertools import chain
 from typing import NamedTuple
@@ -46,12 +50,24 @@ Rule = Callable[[int, set[str], str], dict[str, Withheld]]
 A challenge that isn't also a task has the name "".
 """
 _RULES: list[Rule] = []
+_SCHEDULES: list[Callable[[], float]] = []
 
 
 def rule(function: Rule) -> Rule:
     """Register a reason to withhold something."""
     _RULES.append(function)
     return function
+
+
+def schedule(function: Callable[[], float]) -> Callable[[], float]:
+    """Register a rule's part of `next_change`."""
+    _SCHEDULES.append(function)
+    return function
+
+
+def next_change() -> float:
+    """Return the next Unix time at which the clock alone can withhold or release a cause, or infinity."""
+    return min((each() for each in _SCHEDULES), default=math.inf)
 
 
 def disclose(

@@ -15,6 +15,7 @@ class CoursesConfig(AppConfig):
             attempt_hooks,  # noqa: F401
             exam_lock,  # noqa: F401
             kept_labs,  # noqa: F401
+            protection_changes,  # noqa: F401
             withheld_solutions,  # noqa: F401
         )
         from clusterlab.courses.grades import (

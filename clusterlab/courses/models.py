@@ -15,22 +15,15 @@ from clusterlab.accounts.models import Person
 from clusterlab.classroom.models import Classroom, new_id
 from clusterlab.content.tasks.schema import ALERT_PREFIX
 from clusterlab.courses import dates, limits
+from clusterlab.courses.managers import build_manager
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.runtime.models import Link, new_secret
 
 INSTRUCTOR, ASSISTANT = "instructor", "assistant"
 LESSONS, TASKS, EXAM = "lessons", "tasks", "exam"
 FOR_PRACTICE, FOR_GRADE = "practice", "graded"
-
-
-def _only(**conditions: object) -> models.Manager:
-    """Return a manager of the rows that meet some conditions."""
-
-    class Subset(models.Manager):
-        def get_queryset(self) -> models.QuerySet:
-            return super().get_queryset().filter(**conditions)
-
-    return Subset()
+ENROLLMENT_FIELDS = ("person", "person_id", "dropped_at")
+"""The fields of a student that protection depends on."""
 
 
 class Course(models.Model):
@@ -54,8 +47,8 @@ class Course(models.Model):
     deleted_at = models.DateTimeField(null=True)
     """When it was moved to the trash."""
 
-    objects = models.Manager()
-    active = _only(deleted_at=None)
+    objects = build_manager(["deleted_at"])
+    active = build_manager(["deleted_at"], deleted_at=None)
 
     class Meta:
         """The newest comes first."""
@@ -167,9 +160,9 @@ class Student(models.Model):
     dropped_at = models.DateTimeField(null=True)
     """When an instructor marked them as dropped. Their records stay."""
 
-    objects = models.Manager()
-    enrolled = _only(dropped_at=None)
-    active = _only(dropped_at=None, course__deleted_at=None)
+    objects = build_manager(ENROLLMENT_FIELDS)
+    enrolled = build_manager(ENROLLMENT_FIELDS, dropped_at=None)
+    active = build_manager(ENROLLMENT_FIELDS, dropped_at=None, course__deleted_at=None)
     """The students who can sign in."""
 
     class Meta:
@@ -268,8 +261,8 @@ class Assignment(models.Model):
     deleted_at = models.DateTimeField(null=True)
     """When it was moved to the trash."""
 
-    objects = models.Manager()
-    active = _only(deleted_at=None)
+    objects = build_manager()
+    active = build_manager(deleted_at=None)
 
     class Meta:
         """The earliest due date comes first."""
@@ -314,6 +307,8 @@ class Adjustment(models.Model):
     is_excused = models.BooleanField(default=False)
     """The assignment doesn't count toward their total."""
     note = models.TextField(default="", blank=True)
+
+    objects = build_manager()
 
     class Meta:
         """There is one for each cell of the gradebook."""

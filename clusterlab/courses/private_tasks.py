@@ -39,6 +39,13 @@ def find_originals(names: set[str]) -> dict[str, str]:
     return {name: name for name in names} | {each.name: each.copied_from for each in copies}
 
 
+def find_related(names: set[str]) -> set[str]:
+    """Return these tasks, their originals, and every copy of those."""
+    originals = set(find_originals(names).values())
+    copies = AuthoredTask.objects.filter(copied_from__in=originals).only("pk")
+    return names | originals | {each.name for each in copies}
+
+
 def purge_unused() -> None:
     """Remove the deleted tasks that no assignment needs, not even one in the trash."""
     items = Assignment.objects.exclude(kind=LESSONS).values_list("items", flat=True)

@@ -31,14 +31,13 @@ from clusterlab.labs.link_checks import build_farewell
 from clusterlab.labs.protected_frames import without_causes
 from clusterlab.labs.protocol import (
     build_host_message,
-    check_no_diagnosis,
     check_question_size,
-    check_terminal_only,
     id_of,
     message_bucket,
     parse_frame,
     without_diagnosis,
 )
+from clusterlab.labs.restrictions import Restrictions
 from clusterlab.labs.threads import in_thread
 from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
 from clusterlab.runtime.failover.ownership import stop_reason
@@ -66,21 +65,8 @@ def find_link(lab: str, secret: str) -> Link | None:
     return link
 
 
-@in_thread
-def load_restrictions(link: Link) -> list[bool]:
-    """Return whether a lab refuses its owner's kubectl buttons, and whether it refuses diagnoses."""
-    checks = (
-        (check_terminal_only, link.role == Link.OWNER),
-        (check_no_diagnosis, link.role != Link.EXAMINEE),
-    )
-    return [applies and any(e for _, e in each.send(Link, link=link)) for each, applies in checks]
-
-
 class LabConsumer(SequentialConsumer):
     """The WebSocket of one viewer."""
-
-    is_terminal_only: bool
-    is_protected = False
 
     async def __call__(
         self, scope: Any, receive: Callable[[], Awaitable[Any]], send: Callable[[Any], Any]
@@ -112,6 +98,9 @@ class LabConsumer(SequentialConsumer):
         """Each unacknowledged message's size, with the frame number whose acknowledgment covers it."""
         self.in_flight_bytes, self.unacked_since = 0, self.last_received_at
         self.lacks_snapshot = True
+        self.restrictions = Restrictions()
+        self.told_restrictions: dict[str, bool] = {}
+        """The restrictions that the page last heard of."""
 
     async def connect(self) -> None:
         """Check the viewer's link and start sending frames. A viewer who reconnects resumes from their last frame."""
@@ -122,9 +111,6 @@ class LabConsumer(SequentialConsumer):
         await self.accept()
         try:
             link = await find_link(self.lab, query.get("k", [""])[0])
-            self.is_terminal_only, self.is_protected = (
-                await load_restrictions(link) if link and link.lab.is_from_task else (False, False)
-            )
         except Refused as refused:
             await self.tell(build_farewell(refused.reason))
             await self.close(NOT_FOUND)
@@ -143,21 +129,42 @@ class LabConsumer(SequentialConsumer):
         await self.tell(text_message(greeting))
         if reason := stop_reason(link.lab):
             await self.tell(text_message({"t": "trouble", "reason": reason}))
-        # A task's protection may have changed since the page's last frame, so it needs a snapshot.
-        epoch = -1 if link.lab.is_from_task else _int_param(query, "epoch")
-        await self._join(epoch, _int_param(query, "seq"))
+        # The host restricts an examinee's lab.
+        if link.lab.is_from_task and link.role != Link.EXAMINEE:
+            self.restrictions = Restrictions(link)
+        await self._join(_int_param(query, "epoch"), _int_param(query, "seq"))
 
-    async def refresh_restrictions(self, feed: LabFeed) -> None:
-        """Follow a protection that has started or ended. During a database outage, the last answer stands."""
-        if not self.link.lab.is_from_task:
-            return
-        was_protected = self.is_protected
-        with contextlib.suppress(DatabaseError, InterfaceError):
-            self.is_terminal_only, self.is_protected = await load_restrictions(self.link)
-        if self.is_protected != was_protected:
+    async def follow_restrictions(self, feed: LabFeed) -> None:
+        """Decide the restrictions again, and send what has been waiting. In a database outage, the last answer stands."""
+        try:
+            await self.restrictions.refresh()
+        except (DatabaseError, InterfaceError) as problem:
+            if not self.told_restrictions:
+                log.warning("Closing a lab socket because the database is unavailable: %s", problem)
+                await self.hang_up(BACKEND_UNAVAILABLE)
+                return
+            self.restrictions.expire(after_s=limits.HEARTBEAT_S)
+        current = {
+            "is_protected": self.restrictions.protection.is_on,
+            "is_terminal_only": self.restrictions.is_terminal_only,
+        }
+        told, self.told_restrictions = self.told_restrictions, current
+        if current["is_protected"] != told.get("is_protected"):
             # No delta would remove the causes that the page has, or add the ones that it missed.
             self.lacks_snapshot = True
+        if current != told:
+            await self.tell(text_message({"t": "restrictions", **current}))
+        if self.lacks_snapshot:
             await self._sync(feed, -1, -1)
+        elif feed.seq != self.sent:
+            await self._catch_up(feed)
+
+    def _must_wait(self) -> bool:
+        """Return whether frames have to wait, because a protection may have started. The hub then finds out."""
+        if not self.restrictions.is_stale:
+            return False
+        get_hub().restrictions_due.set()
+        return not self.restrictions.protection.is_on
 
     async def _join(self, epoch: int, seq: int) -> None:
         """Subscribe to the lab's frames. On failure, close the socket, and the page will reconnect."""
@@ -170,7 +177,11 @@ class LabConsumer(SequentialConsumer):
             return
         # If the snapshot request fails, the hub's next heartbeat retries it.
         with contextlib.suppress(redis.RedisError, OSError):
-            await self._sync(feed, epoch, seq)
+            if self.restrictions.link:
+                # Only a socket that has joined hears of changes, so the first decision comes after that.
+                await self.follow_restrictions(feed)
+            else:
+                await self._sync(feed, epoch, seq)
 
     async def receive(self, text_data: str | None = None, bytes_data: bytes | None = None) -> None:
         """Handle one message from the client."""
@@ -210,15 +221,19 @@ class LabConsumer(SequentialConsumer):
         """Pass a message on to the lab. A change can't wait for the hub's next check of the link."""
         if message.keys() & {"do", "pace", "restart"}:
             await get_hub().links.check(self)
+        if self.restrictions.is_stale and self.joined:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(limits.LINK_CHECK_WAIT_S):
+                    await self.follow_restrictions(get_hub().labs[self.lab])
         if self.has_hung_up:
             return
         if "restart" in message:
             await self._restart(id)
             return
-        if self.is_protected:
+        if self.restrictions.protection.is_on or self.restrictions.is_stale:
             message = without_diagnosis(message)
         host_message = build_host_message(
-            message, self.role, self.actor, self.name, self.is_terminal_only
+            message, self.role, self.actor, self.name, self.restrictions.is_terminal_only
         )
         if host_message.kind == "command":
             host_message = replace(host_message, body=await attach_downloads(host_message.body))
@@ -258,7 +273,7 @@ class LabConsumer(SequentialConsumer):
         self.last_sent_at = clock.monotonic()
         if message.masked and self.role == Link.VIEWER:
             message = message.masked
-        if self.is_protected:
+        if self.restrictions.protection.is_on:
             message = without_causes(message)
         if self.epoch >= 0:
             size = len(message.raw)
@@ -288,7 +303,7 @@ class LabConsumer(SequentialConsumer):
 
     async def delta(self, epoch: int, base: int, seq: int, message: OutgoingMessage) -> None:
         """Forward a delta if the window has room, or catch up if the client has missed earlier ones."""
-        if self.lacks_snapshot:
+        if self._must_wait() or self.lacks_snapshot:
             return
         if epoch != self.epoch or base != self.sent:
             await self._catch_up(get_hub().labs[self.lab])
@@ -299,10 +314,13 @@ class LabConsumer(SequentialConsumer):
     async def snapshot(self, feed: LabFeed) -> None:
         """Send the feed's new snapshot, if the client is waiting for one."""
         if self.lacks_snapshot:
+            if self.epoch >= 0:
+                # Whatever lost the deltas may have lost an announcement too.
+                self.restrictions.expire()
             await self._send_snapshot(feed, feed.snapshot_messages())
 
     async def _send_snapshot(self, feed: LabFeed, messages: list[OutgoingMessage]) -> None:
-        if messages:
+        if messages and not self._must_wait():
             self.lacks_snapshot = False
             self.epoch, self.sent = feed.epoch, feed.seq
             self.acked = self.sent
@@ -331,7 +349,8 @@ class LabConsumer(SequentialConsumer):
 
     async def _catch_up(self, feed: LabFeed) -> None:
         """Send one merged delta, or a snapshot if the missed deltas are no longer cached."""
-        if self.epoch == feed.epoch and self.sent - self.acked >= limits.WINDOW_FRAMES:
+        is_full = self.epoch == feed.epoch and self.sent - self.acked >= limits.WINDOW_FRAMES
+        if is_full or self._must_wait():
             return
         merged = feed.since(self.epoch, self.sent)
         if merged is not None and not self._has_room(merged):
@@ -345,6 +364,8 @@ class LabConsumer(SequentialConsumer):
 
     async def _sync(self, feed: LabFeed, epoch: int, seq: int) -> None:
         """Bring the client up to date from its last frame, or from a snapshot if that isn't possible."""
+        if self._must_wait():
+            return
         if epoch == feed.epoch >= 0 and seq >= 0:
             merged = feed.since(epoch, seq)
             if merged is not None or seq == feed.seq:

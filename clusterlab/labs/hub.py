@@ -21,9 +21,10 @@ from autobahn.exception import Disconnected
 from channels.layers import get_channel_layer
 
 from clusterlab import clock
-from clusterlab.labs import limits, traffic
+from clusterlab.labs import limits, rule_changes, traffic
 from clusterlab.labs.close_codes import ACK_TIMEOUT, MOVED, SEND_FAILED
 from clusterlab.labs.link_checks import LinkChecker, LinkedSocket
+from clusterlab.labs.restrictions import Restrictions
 from clusterlab.labs.wire import OutgoingMessage, text_message
 from clusterlab.runtime import keys
 from clusterlab.runtime import limits as runtime_limits
@@ -151,6 +152,7 @@ class Socket(LinkedSocket, Protocol):
     name: str
     lacks_snapshot: bool
     """Whether the socket needs a snapshot before it can use any delta."""
+    restrictions: Restrictions
     unacked_since: float
     last_sent_at: float
 
@@ -167,8 +169,8 @@ class Socket(LinkedSocket, Protocol):
     async def beat(self) -> None:
         """Send a heartbeat with the last frame's number."""
 
-    async def refresh_restrictions(self, feed: LabFeed) -> None:
-        """Follow a protection that has started or ended."""
+    async def follow_restrictions(self, feed: LabFeed) -> None:
+        """Decide the restrictions again, and send what has been waiting for them."""
 
     async def close(self, code: int) -> None:
         """Close the underlying connection."""
@@ -184,6 +186,8 @@ class Hub:
         self.tasks: list[asyncio.Task[None]] = []
         self.lock = asyncio.Lock()
         self.links = LinkChecker()
+        self.restrictions_due = asyncio.Event()
+        """Set when a socket's restrictions may have gone stale."""
 
     async def join(self, lab: str, socket: Socket) -> LabFeed:
         """Send a lab's frames to a socket. If that fails, nothing has changed.
@@ -215,17 +219,18 @@ class Hub:
         self.tasks = []
         try:
             self.channel = await self.layer.new_channel()
-            for known in self.labs:
+            for known in (keys.EVERY_LAB, *self.labs):
                 await self.layer.group_add(keys.group(known), self.channel)
         except BaseException:
             # The layer keeps a queue for each channel that it tried to open.
             await self.layer.flush()
             raise
-        checks = self.links.run(
-            lambda: [each for lab in self.labs.values() for each in lab.sockets]
-        )
+        checks = self.links.run(lambda: [each for _, each in self._list_sockets()])
         jobs = (self._listen(), self._run_heartbeats(), self._refresh_restrictions(), checks)
         self.tasks = [asyncio.create_task(job) for job in jobs]
+
+    def _list_sockets(self) -> list[tuple[LabFeed, Socket]]:
+        return [(feed, each) for feed in self.labs.values() for each in feed.sockets]
 
     async def _subscribe(self, lab: str) -> None:
         try:
@@ -275,6 +280,8 @@ class Hub:
                 log.exception("Could not forward a message to viewers")
 
     async def _receive(self, message: dict[str, Any]) -> None:
+        if message.get("t") == rule_changes.MESSAGE_TYPE:
+            self._hear(rule_changes.decode(message["text"]))
         feed = self.labs.get(message.get("lab", ""))
         if feed is None:
             return
@@ -293,6 +300,11 @@ class Hub:
                 if kind in ("applied", "refused"):
                     traffic.this_process.finish_click(message["lab"], message["text"])
                 await self._send_to(feed, message, is_last=kind == "moved")
+
+    def _hear(self, change: rule_changes.RuleChange) -> None:
+        for _, each in self._list_sockets():
+            each.restrictions.hear(change)
+        self.restrictions_due.set()
 
     async def _send_delta(self, feed: LabFeed, message: dict[str, Any]) -> None:
         feed.last_frame_at = clock.monotonic()
@@ -335,12 +347,15 @@ class Hub:
                 await socket.close(SEND_FAILED)
 
     async def _refresh_restrictions(self) -> None:
-        """Check one socket at a time, so that a slow database holds up only one thread, and no command."""
+        """Check one socket at a time, so that a slow database holds up only one thread."""
         while True:
-            await asyncio.sleep(limits.RESTRICTION_CHECK_S)
-            for feed in list(self.labs.values()):
-                for each in tuple(feed.sockets):
-                    await self._guarded(feed, each, each.refresh_restrictions(feed))
+            await self.restrictions_due.wait()
+            self.restrictions_due.clear()
+            stale = [pair for pair in self._list_sockets() if pair[1].restrictions.is_stale]
+            # An unprotected socket gets no frames meanwhile, so it goes first.
+            for feed, each in sorted(stale, key=lambda pair: pair[1].restrictions.protection.is_on):
+                if each in feed.sockets:
+                    await self._guarded(feed, each, each.follow_restrictions(feed))
 
     # --- heartbeats and cleanup
 
@@ -349,6 +364,8 @@ class Hub:
         renewed_at = 0.0
         while True:
             await asyncio.sleep(limits.HEARTBEAT_S)
+            # A date can pass while a paused lab sends nothing.
+            self.restrictions_due.set()
             now = clock.monotonic()
             renew = now - renewed_at >= limits.WATCH_S / 3
             if renew:

@@ -75,8 +75,9 @@ LINK_CHECK_S = 1.0
 LINK_CHECK_WAIT_S = 1.0
 """How long a command waits for that check. If the database hangs, the host holds the command and says why."""
 
-RESTRICTION_CHECK_S = 30.0
-"""How often the sockets of tasks' labs check whether their task is protected. Each check takes about 15 ms of CPU."""
+RESTRICTIONS_KEPT_S = 300.0
+"""How long a socket trusts its restrictions at most, because an outage of Redis can lose the announcement of a
+change. Deciding again takes about 15 ms of CPU."""
 
 HEARTBEAT_S = 2.0
 """Idle time after which a socket is sent the latest frame number."""

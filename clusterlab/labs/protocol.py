@@ -18,8 +18,6 @@ WITH_FILES = ("kubectl", "apply", "mirror", "save-file")
 """Messages that carry manifests."""
 check_terminal_only = Signal()
 """Sent with an owner's `link`. A receiver returns True if the lab refuses the buttons that run kubectl."""
-check_no_diagnosis = Signal()
-"""Sent with a `link`. A receiver returns True if the lab refuses to say what's wrong."""
 PLAIN_QUERIES = (
     *examinee.QUERIES,
     *("entry", "history", "kubectl", "moment", "new-app", "node", "object", "page", "subscribe"),

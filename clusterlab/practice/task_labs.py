@@ -7,11 +7,11 @@ from django.db import transaction
 from django.db.models import F
 from django.dispatch import receiver
 
-from clusterlab import clock
+from clusterlab import clock, disclosure
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.jobs.worker import OUTAGES
-from clusterlab.labs.protocol import check_no_diagnosis
+from clusterlab.labs.restrictions import Protection, find_protection
 from clusterlab.labs.views import check_graded
 from clusterlab.practice import coursework, snapshots
 from clusterlab.practice.kinds import kind_of
@@ -88,13 +88,20 @@ def is_homework(link: Link, **_: object) -> bool:
     return any(coursework.hooks.find(row.attempt) for row in link.attempt_tasks.all())
 
 
-@receiver(check_no_diagnosis)
-def is_protected(link: Link, **_: object) -> bool:
+@receiver(find_protection)
+def load_protection(link: Link, **_: object) -> Protection:
     """Return whether a link opens the lab of a protected task. An instructor's visit has a private link."""
     if link.is_private:
-        return False
+        return Protection()
+    # A date that passes during the decision must still count as the next one.
+    until = disclosure.next_change()
     rows = AttemptTask.objects.filter(lab=link.lab_id).select_related("attempt")
-    return any(row.withheld.cause for row in rows)
+    return Protection(
+        is_on=any(row.withheld.cause for row in rows),
+        people=frozenset(row.attempt.person_id for row in rows),
+        tasks=frozenset(row.name for row in rows),
+        until=until,
+    )
 
 
 def create_lab(snapshot: Snapshot, at: int) -> Lab:

@@ -161,6 +161,10 @@ def lti(kind: str, name: str) -> str:
     return f"{_OURS}lti:{kind}:{hashlib.sha256(name.encode()).hexdigest()}"
 
 
+EVERY_LAB = "every"
+"""Stands for a lab's ID in the group that every hub joins."""
+
+
 def group(lab: str) -> str:
     """The channel-layer group of a lab."""
     return f"lab.{lab}"

@@ -122,7 +122,7 @@ def work_through(browser: Client, attempt: Attempt) -> list[str]:
     for do in ("hint",) * 5 + ("submit",):
         seen.append(browser.post(f"{url}/act", {"do": do}, "application/json").text)
     if row.name == TASK and row.withheld.cause and attempt.mode != EXAM:
-        assert task_labs.is_protected(row.link)
+        assert task_labs.load_protection(row.link).is_on
         service = {
             "ask": "object",
             "kind": "Service",

@@ -8,12 +8,13 @@ An open exam withholds every task's solution from the students who have yet to t
 withholds its own solutions and hints from everyone.
 """
 
+import math
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from functools import cache, reduce
 
 from django.conf import settings
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Exists, Min, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.utils.translation import gettext
 
@@ -64,6 +65,31 @@ def withhold(person_id: int, names: set[str], lesson: str) -> dict[str, Withheld
             yield from (reason(each, name) for each in covering)
 
     return {name: reduce(Withheld.merge, find_reasons(name), Withheld()) for name in names}
+
+
+@disclosure.schedule
+def find_next_change() -> float:
+    """Return the Unix time of the next date on which any assignment's protection can start or end."""
+    now, span = dates.now(), timedelta(days=limits.VISITOR_PROTECTION_DAYS)
+    moments = [
+        *(
+            (due, shift)
+            for due in ("due_at", "adjustments__due_at")
+            for shift in (-span, timedelta())
+        ),
+        ("opens_at", -timedelta(days=limits.ALERT_CLOSES_DAYS_BEFORE)),
+        ("opens_at", timedelta()),
+        ("opens_at", span),
+        ("graded_since", span),
+    ]
+    earliest = Assignment.active.filter(PROTECTS).aggregate(
+        **{
+            f"date_{number}": Min(field, filter=Q(**{f"{field}__gte": now - shift}))
+            for number, (field, shift) in enumerate(moments)
+        }
+    )
+    found = zip(earliest.values(), moments, strict=True)
+    return min(((at + shift).timestamp() for at, (_, shift) in found if at), default=math.inf)
 
 
 def list_settled(assignments: list[Assignment]) -> list[Assignment]:

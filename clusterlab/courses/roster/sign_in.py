@@ -14,6 +14,7 @@ from clusterlab.courses import dates, limits
 from clusterlab.courses.access import signed_in_students
 from clusterlab.courses.models import SignIn, Staff, Student
 from clusterlab.courses.roster import signed_out_work
+from clusterlab.labs.rule_changes import announce_for
 
 signed_in = Signal()
 """Sent with `student` and `request` after a browser has signed in and its progress has been merged."""
@@ -87,6 +88,7 @@ def _keep_progress(request: HttpRequest, student: Student) -> None:
         earlier.revoke(earlier.digests() - trusted)
         student.person = earlier
     else:
+        announce_for([earlier.pk])
         ownership.merge(earlier, student.person, trusted)
 
 

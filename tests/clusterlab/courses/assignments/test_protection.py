@@ -8,7 +8,7 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
-from asgiref.sync import async_to_sync, sync_to_async
+from asgiref.sync import async_to_sync
 from django.test import Client
 from django.urls import URLResolver, get_resolver
 
@@ -21,7 +21,6 @@ from clusterlab.courses.assignments.forms import AssignmentForm
 from clusterlab.courses.lifecycle.creation import copy_course
 from clusterlab.courses.models import EXAM, FOR_GRADE, FOR_PRACTICE, TASKS, Assignment, Course
 from clusterlab.disclosure import withheld_from
-from clusterlab.labs import limits
 from clusterlab.labs.protocol import without_diagnosis
 from clusterlab.practice import attempts, task_labs
 from clusterlab.runtime.limits import PICTURE_TEXT_BYTES_MAX
@@ -29,7 +28,6 @@ from clusterlab.runtime.messaging import publisher
 from clusterlab.runtime.models import Link
 from simulation.lab import commands, queries
 from simulation.lab.commands.terminal import Kubectl
-from simulation.projection.frame import CAUSE_TABLES
 from tests.support.server.assignments import (
     DAY_S,
     OTHER,
@@ -337,7 +335,7 @@ def test_a_protected_lab_refuses_to_diagnose(is_student: bool) -> None:
     assert "request: not available" in output and "trace: not available" in output
 
     Assignment.objects.update(purpose="")
-    assert not task_labs.is_protected(link)
+    assert not task_labs.load_protection(link).is_on
 
 
 def test_the_inspector_gets_no_diagnosis_from_a_protected_lab() -> None:
@@ -448,50 +446,3 @@ def test_a_lab_that_began_before_the_protection_sends_no_causes(padding: int) ->
 
     assert frames["snapshot"]["state"] == {"pod": tables["pod"], "call": {"web": {"cause": ""}}}
     assert frames["delta"]["d"] == [changes[1], ["call", "web", None, {"cause": ""}]]
-
-
-async def watch_causes(link: Link) -> Socket:
-    """Return a socket whose next snapshot is of a lab that has every table of causes."""
-    socket, state = await join(link), {name: {"web": {}} for name in ("pod", *CAUSE_TABLES)}
-    frame = {"t": "snapshot", "epoch": 1, "seq": 1, "state": state}
-    publisher.publish([publisher.encode_message(link.lab_id, frame)])
-    return socket
-
-
-async def read_tables(socket: Socket) -> set[str]:
-    return set((await read_next(socket, "snapshot"))["state"])
-
-
-@pytest.mark.parametrize("rules", [{"purpose": FOR_GRADE}, {"kind": EXAM, "hides_solutions": True}])
-async def test_an_open_socket_follows_a_protection_that_starts_and_ends(
-    monkeypatch: pytest.MonkeyPatch, rules: dict[str, Any]
-) -> None:
-    monkeypatch.setattr(limits, "RESTRICTION_CHECK_S", 0.05)
-    link = await sync_to_async(lambda: Candidate(client=Learner().client).open().row.link)()
-    socket = await watch_causes(link)
-    assert await read_tables(socket) == {"pod", *CAUSE_TABLES}
-
-    await Assignment.objects.aupdate(**rules)
-
-    assert await read_tables(socket) == {"pod"}
-    await socket.send_json_to({"ask": "why", "id": "q1"})
-    assert (await read_next(socket, "refused"))["reason"]["key"] == "homework-no-diagnosis"
-
-    await Assignment.objects.aupdate(due_at=dates.now() - timedelta(1))
-
-    assert await read_tables(socket) == {"pod", *CAUSE_TABLES}
-    await socket.disconnect()
-
-
-async def test_a_page_that_was_offline_when_the_protection_started_drops_its_causes() -> None:
-    link = await sync_to_async(lambda: Candidate(client=Learner().client).open().row.link)()
-    socket = await watch_causes(link)
-    await read_tables(socket)
-    await socket.disconnect()
-    await Assignment.objects.aupdate(purpose=FOR_GRADE)
-
-    socket = await connect(link, "&epoch=1&seq=1")
-
-    assert (await socket.receive_json_from())["t"] == "hello"
-    assert (await socket.receive_json_from()).get("state") == {"pod": {"web": {}}}
-    await socket.disconnect()
