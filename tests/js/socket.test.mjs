@@ -7,6 +7,7 @@ import { deflateSync } from "node:zlib";
 import { Room } from "../../static/js/classroom/room.ts";
 import { press } from "../../static/js/cluster/action.ts";
 import { Lab } from "../../static/js/core/lab-client.ts";
+import { followRestrictions } from "../../static/js/pages/task/restrictions.ts";
 import { fakeBrowser } from "./fake-browser.mjs";
 
 const snapshot = (epoch, seq) => ({ t: "snapshot", epoch, seq, at: seq, state: {} });
@@ -36,6 +37,23 @@ test("deltas wait for the compressed snapshot before them", async (context) => {
 
   assert.equal(store.table("pod").web.seq, 6);
   assert.equal(copies(socket, "resync"), 0);
+});
+
+test("a task's page follows a protection, and only polls if it has changed", (context) => {
+  const { sockets } = fakeBrowser(context);
+  const attempt = { state: { mode: "practice" }, hasCheckLimit: false, poll: context.mock.fn() };
+  const { store } = new Lab("/ws?k=x", {
+    moved() {},
+    restricted: (restrictions) => followRestrictions(store, attempt, { is_assigned: false }, restrictions),
+  });
+  const drawn = [];
+  effect(() => void drawn.push([store.isProtected, store.isTerminalOnly, store.isGraded]));
+
+  for (const is_protected of [false, true, true, false])
+    sockets[0].receive({ t: "restrictions", is_protected, is_terminal_only: false });
+
+  assert.deepEqual(drawn, [Array(3).fill(false), Array(3).fill(true), Array(3).fill(false)]);
+  assert.equal(attempt.poll.mock.callCount(), 2);
 });
 
 test("a gap between frames leads to one request for a snapshot", (context) => {

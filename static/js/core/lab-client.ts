@@ -41,6 +41,8 @@ const POLL_MS = { first: 40, max: 300 };
 const SLIDER_REST_MS = 150;
 
 export type { Watch };
+/** What the socket of a task's lab refuses. */
+export type Restrictions = { is_protected: boolean; is_terminal_only: boolean };
 type Position = { epoch: number; seq: number };
 type Frame = Position & { at: number; pace?: Pace; watch?: Watch };
 type Snapshot = Frame & { t: "snapshot"; state: State };
@@ -50,6 +52,7 @@ type LabMessage =
   | Delta
   | (Position & { t: "heartbeat" })
   | { t: "hello"; role?: string }
+  | (Restrictions & { t: "restrictions" })
   | { t: "moved"; to: string }
   | { t: "trouble"; reason: Reason }
   | { t: "gone"; reason?: Reason }
@@ -68,6 +71,8 @@ interface Options {
   /** Another lab has replaced this one. */
   moved(id: string): void;
   gone?(): void;
+  /** A task's lab reports its restrictions when it connects, and whenever they change. */
+  restricted?(restrictions: Restrictions): void;
   /** A button sent a command. */
   pressed?(command: SentCommand["command"]): void;
   /** The lab has applied a command from this page. */
@@ -296,6 +301,8 @@ export class Lab {
       case "moved":
         this.#socket.stop();
         return this.options.moved(message.to);
+      case "restrictions":
+        return this.options.restricted?.(message);
       case "gone":
         store.closedFor = message.reason ?? null;
         return;

@@ -84,12 +84,12 @@ export class Store {
   /** What this page's latest commands printed, oldest first. Figures show evidence once it's in here. */
   @tracked accessor printed: { line: string; output: string }[] = [];
 
-  /** Hides the forms and buttons that stand in for kubectl. Set it before the first frame. */
-  isTerminalOnly = false;
-  /** Hides the tools that would diagnose graded homework. Set it before the first frame. */
-  isProtected = false;
-  /** Hides the downloads that would carry graded work into a free lab. Set it before the first frame. */
-  isGraded = false;
+  /** Hides the forms and buttons that stand in for kubectl. */
+  @tracked accessor isTerminalOnly = false;
+  /** Hides the tools that would diagnose graded homework. */
+  @tracked accessor isProtected = false;
+  /** Hides the downloads that would carry graded work into a free lab. */
+  @tracked accessor isGraded = false;
   /** The Deployment that the replicas chart stays with. */
   watched: { key: string; until: number } | null = null;
 

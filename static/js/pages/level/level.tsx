@@ -71,7 +71,7 @@ export class Level implements Narrator {
     const unplugged = options.get("off");
     this.loop = session.loop = new Loop(session);
     this.loop.rematch = this;
-    this.pieces = new Pieces(task.is_protected || !task.file ? [] : data.pieces, task.file, session, attempt);
+    this.pieces = new Pieces(task.file ? data.pieces : [], task.file, session, attempt);
     this.#win = data.day?.receipt ?? null;
     this.#phase = this.#hasCommands || this.#win ? "building" : data.day && !unplugged ? "morning" : "opening";
     // Someone who comes back to their work has seen the disaster, but their tries are still compared with it.

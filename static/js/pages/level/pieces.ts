@@ -44,7 +44,7 @@ export class Pieces {
   #isStale = false;
 
   constructor(
-    readonly all: Piece[],
+    private readonly offered: Piece[],
     readonly file: string,
     private readonly session: LabSession,
     private readonly attempt: Attempt,
@@ -52,7 +52,8 @@ export class Pieces {
     const { store } = session.lab;
     let seen: unknown[] = [];
     effect(() => {
-      if (!store.frames || !all.length) return;
+      if (!this.all.length) return untracked(() => this.show(null));
+      if (!store.frames) return;
       // A dial only moves if the file changes, or if someone changes the cluster.
       const latestAction = Object.entries(store.live.story ?? {}).findLast(([, { action }]) => action);
       const now = [session.tools.host.table("file")[file]?.version, JSON.stringify(latestAction)];
@@ -63,6 +64,11 @@ export class Pieces {
         });
       seen = now;
     });
+  }
+
+  /** A protected task has none, because they would give its answer away. */
+  get all(): Piece[] {
+    return this.session.lab.store.isProtected ? [] : this.offered;
   }
 
   get apps(): string[] {

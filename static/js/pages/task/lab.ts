@@ -8,6 +8,7 @@ import type { Command } from "../../workspace/terminal/shell.ts";
 import type { Attempt } from "./attempt.ts";
 import { type ButtonCommand, buttonLine } from "./button-line.ts";
 import { namespaceTip } from "./namespace-tip.ts";
+import { followRestrictions, restrict } from "./restrictions.ts";
 import { guardUnsavedEdits } from "./save-guard.ts";
 import type { AttemptState, Task } from "./types.ts";
 
@@ -61,10 +62,9 @@ function openLab(attempt: Attempt, task: Task, onPress: OnPress): LabSession {
     moved: () => location.reload(),
     gone: () => attempt.poll(),
     pressed: recordButton,
+    restricted: (restrictions) => followRestrictions(lab.store, attempt, task, restrictions),
   });
-  lab.store.isTerminalOnly = attempt.hasCheckLimit || (task.is_protected && !task.is_assigned);
-  lab.store.isProtected = task.is_protected;
-  lab.store.isGraded = task.is_protected || attempt.hasCheckLimit || mode === "exam";
+  restrict(lab.store, attempt, task, { is_protected: task.is_protected, is_terminal_only: attempt.hasCheckLimit });
 
   function recordButton(command: ButtonCommand): void {
     // A traffic slider sends every position, which would crowd out the other commands.
