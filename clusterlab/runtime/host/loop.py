@@ -29,13 +29,8 @@ from clusterlab import clock
 from clusterlab.runtime import fibers, keys, limits
 from clusterlab.runtime.host import persistence
 from clusterlab.runtime.host.hosted_lab import HostedLab
-from clusterlab.runtime.host.lab_manager import (
-    OUTAGE_ERRORS,
-    STORE_RETRY_S,
-    LabFiber,
-    LabManager,
-    log_lab_error,
-)
+from clusterlab.runtime.host.lab_manager import LabManager
+from clusterlab.runtime.host.lab_runner import OUTAGE_ERRORS, STORE_RETRY_S, LabFiber, log_lab_error
 from clusterlab.runtime.labs import lifecycle
 from clusterlab.runtime.messaging import mailbox, publisher, status_reports
 from clusterlab.runtime.models import Lab as LabRow

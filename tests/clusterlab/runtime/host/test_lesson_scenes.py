@@ -9,7 +9,7 @@ from clusterlab import clock
 from clusterlab.labs.hub import LabFeed
 from clusterlab.runtime import keys, limits
 from clusterlab.runtime.host.hosted_lab import HostedLab
-from clusterlab.runtime.host.lab_manager import STORE_RETRY_S
+from clusterlab.runtime.host.lab_runner import STORE_RETRY_S
 from clusterlab.runtime.host.loop import Host
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab, Pin
