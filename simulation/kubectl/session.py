@@ -319,6 +319,8 @@ class TaskBaseline(Record):
     """Requests per second by route, or None if a route's rate isn't constant."""
     unused: bool = msgspec.field(default=False, name="compares_behavior")
     """Stored checkpoints have this field, so it stays until STATE changes."""
+    routes_allowing_404: list[str] | msgspec.UnsetType = msgspec.UNSET
+    """The routes whose 404s counted as served, if there were any."""
 
 
 class SessionsState(State):

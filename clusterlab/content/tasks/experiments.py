@@ -10,7 +10,7 @@ from contextlib import suppress
 from msgspec import UNSET
 
 from clusterlab.content.tasks.schema import Task
-from simulation.chaos.failures import rate_command
+from simulation.chaos.failures import load_command
 from simulation.kube.faults.disks import is_disk_slow
 from simulation.kube.kubelet.status.status_manager import sync_pod_status
 from simulation.kube.objects.pod import Pod
@@ -30,7 +30,12 @@ def note_opening(lab: Lab) -> None:
     traffic = {
         name: None if each.load_pattern or each.keep_alive else each.rps for name, each in routes
     }
-    lab.sessions.state.baseline = TaskBaseline(machines, _is_network_sound(world), traffic)
+    lab.sessions.state.baseline = TaskBaseline(
+        machines,
+        _is_network_sound(world),
+        traffic,
+        routes_allowing_404=[name for name, each in routes if each.allows_404] or UNSET,
+    )
 
 
 def find_opening(task: Task, lab: Lab) -> TaskBaseline | None:
@@ -47,8 +52,10 @@ def undo_faults(sandbox: Runner, opening: TaskBaseline) -> bool:
         lines.append("heal")
     for name, route in world.traffic.state.routes.items():
         rps = opening.traffic.get(name, 0)
-        if rps is not None and (route.rps != rps or route.load_pattern):
-            lines.append(rate_command(world, name, rps))
+        allows_404 = name in (opening.routes_allowing_404 or ())
+        has_new_rate = rps is not None and (route.rps != rps or route.load_pattern)
+        if has_new_rate or route.allows_404 != allows_404:
+            lines.append(load_command(name, route.rps if rps is None else rps, allows_404))
     had_leaks = _undo_leaks(world)
     for line in lines:
         # Powering a machine on also starts its processes, so a later repair may have nothing to do.
