@@ -9,6 +9,7 @@ import pytest
 
 from clusterlab.labs.close_codes import MOVED, SEND_FAILED
 from clusterlab.labs.hub import Hub, LabFeed
+from clusterlab.labs.restrictions import Restrictions
 from clusterlab.labs.wire import OutgoingMessage
 from clusterlab.runtime import limits
 from clusterlab.runtime.messaging import publisher
@@ -94,6 +95,7 @@ class Socket:
 
     def __init__(self) -> None:
         self.name, self.lacks_snapshot = "one", False
+        self.restrictions = Restrictions()
         self.deltas: list[int] = []
         self.snapshots = 0
         self.delivered: list[OutgoingMessage] = []
