@@ -14,7 +14,7 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import actual_resources
 from simulation.kube.limits import IMMEDIATE_SOLVE_PODS_MAX
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.serving import server_of
+from simulation.kube.rules.serving_container import server_of
 from simulation.machines.machine import process_key
 
 GROWTH_TIME: Duration = 2 * SECOND

@@ -16,7 +16,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.app_description import find_unknown_app
 from simulation.kube.rules.pod_resources import pod_level_resources, with_actual_resources
 from simulation.kube.rules.resource_list import resizable_requests
-from simulation.kube.rules.serving import server_of
+from simulation.kube.rules.serving_container import server_of
 from simulation.kube.store.descriptions import description_of
 from simulation.machines.cpu import Claim, fair_shares, spare_cpu, usable_cpu
 from simulation.machines.machine import Machine

@@ -26,7 +26,7 @@ from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules import pods as rules
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.serving import server_of
+from simulation.kube.rules.serving_container import server_of
 from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICES_BY_SERVICE
 from simulation.lab.conditions import totals

@@ -15,7 +15,7 @@ from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import BUSY_PERCENT, MilliRate, queue_delay
 from simulation.kube.network.traffic.call_graph import FULL_SHARE, NO_BACKLOG, CallGraph
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.serving import server_of
+from simulation.kube.rules.serving_container import server_of
 from simulation.machines.cpu import spare_cpu
 from simulation.machines.machine import Machine
 
