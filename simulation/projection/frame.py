@@ -94,10 +94,9 @@ class FrameFolder:
 
     def delta(self) -> tuple[Delta, list[list[Any]]]:
         """Return the changes and the messages sent since the last read."""
-        messages = self._messages()
         if self._is_unchanged():
-            return [], messages
-        before = self._tables
+            return [], []
+        before, messages = self._tables, self._messages()
         return compute_delta(before, self.snapshot()), messages
 
     def _is_unchanged(self) -> bool:

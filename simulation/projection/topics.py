@@ -25,7 +25,7 @@ class OptionalTables:
         self.topics: frozenset[str] = frozenset()
         self._apps: AppTables | None = None
         self._problems: ProblemTable | None = None
-        self._subjects_due: Instant | None = None
+        self._refresh_at: Instant | None = None
 
     def subscribe(self, topics: Collection[str]) -> None:
         """Replace the topics, and drop the caches that are no longer needed."""
@@ -35,8 +35,7 @@ class OptionalTables:
 
     def is_due(self, now: Instant) -> bool:
         """Return whether a table needs a refresh just because time has passed."""
-        instants = [each.refresh_at for each in (self._apps, self._problems) if each]
-        return any(each is not None and each <= now for each in (*instants, self._subjects_due))
+        return self._refresh_at is not None and self._refresh_at <= now
 
     def read(self, world: World, dirty: DirtySet) -> Tables:
         """Return the subscribed tables. A newly subscribed table is built from scratch."""
@@ -49,8 +48,9 @@ class OptionalTables:
             changed = dirty if self._problems else DirtySet(is_all=True)
             self._problems = self._problems or ProblemTable()
             tables["problem"] = self._problems.read(world, changed)
-        self._subjects_due = None
+        instants = [each.refresh_at for each in (self._apps, self._problems) if each]
         if not self.topics.isdisjoint(SUBJECTS):
             tables |= read_subjects(world, self.topics)
-            self._subjects_due = (world.now // SECOND + 1) * SECOND
+            instants.append((world.now // SECOND + 1) * SECOND)
+        self._refresh_at = min((each for each in instants if each is not None), default=None)
         return tables
