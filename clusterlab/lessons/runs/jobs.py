@@ -31,6 +31,7 @@ from clusterlab.lessons.runs import (
     forecast,
     job_queue,
     notes,
+    outdated_labs,
     own_shop,
     progress,
     project,
@@ -238,6 +239,7 @@ def _rebuild(run: Run, lesson: Lesson, here: Step) -> Apply:
     snapshot, marks = Snapshot.take(runner.lab), msgspec.to_builtins(runner.marks)
     files = runner.lab.world.outside.files
     lost = file_copies.lost_files(run, run.link.lab, files) if run.link else {}
+    is_reset = step is here and not outdated_labs.is_outdated(run, step)
 
     def apply(run: Run) -> None:
         # Keeping a copy again would put it ahead of a newer draft that the page has sent.
@@ -247,7 +249,7 @@ def _rebuild(run: Run, lesson: Lesson, here: Step) -> Apply:
         )
         run_labs.switch_lab(run, forks.adopt_lab(snapshot, runner.lab.now, marks))
         run.values, run.marks = run.values | values, run.marks | run_labs.lab_marks(run)
-        if step is here:
+        if is_reset:
             progress.begin_phase(run, lesson, step, progress.active_phases(step)[0], pin=step.id)
         else:
             progress.start_step(run, lesson, step)

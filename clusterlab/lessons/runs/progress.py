@@ -18,6 +18,7 @@ from clusterlab.lessons.runs import (
     job_queue,
     missed_questions,
     notes,
+    outdated_labs,
     own_shop,
     play_first,
     run_labs,
@@ -111,7 +112,7 @@ def is_intact(run: Run, lesson: Lesson) -> bool:
     step = lesson.structure.step(run.step)
     if step is None or run.phase not in step.phases() or run.link is None:
         return False
-    if _skips_review(run, step):
+    if _skips_review(run, step) or outdated_labs.is_outdated(run, step):
         return False
     if run.awaited.get("kind") == job_queue.OPEN:
         return True
@@ -131,6 +132,7 @@ def resume_run(run: Run, lesson: Lesson) -> None:
             advance(run, lesson, step)
         else:
             run_labs.send_scene(run, lesson, current_scene(run, lesson, step))
+            outdated_labs.replace_if_outdated(run, step)
         return
     steps = lesson.structure.steps
     place = steps.index(story_step(run, steps) or steps[0])
@@ -315,6 +317,7 @@ def begin_phase(run: Run, lesson: Lesson, step: Step, phase: str, pin: str = "")
     if phase == "run" and not is_typing:
         forecast.request(run, step)
     run_labs.send_scene(run, lesson, current_scene(run, lesson, step), pin)
+    outdated_labs.replace_if_outdated(run, step)
 
 
 def current_scene(run: Run, lesson: Lesson, step: Step) -> scenes.Scene:
