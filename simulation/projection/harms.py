@@ -11,8 +11,10 @@ from typing import NamedTuple
 from msgspec import to_builtins
 from msgspec.structs import replace
 
+from simulation.kernel.units import MilliCpu
 from simulation.kube.limits import OBSTACLE_PODS_MAX
 from simulation.kube.network import obstacles
+from simulation.kube.network.capacity import throttling_limit
 from simulation.kube.network.dns.resolver import DNS_PORT, DNS_SERVICE, UDP
 from simulation.kube.network.endpoints import ingress_pods, is_serving
 from simulation.kube.network.envoy.diagnosis import find_gateway, needs_controller
@@ -50,6 +52,8 @@ class Cause(NamedTuple):
     nodes: tuple[str, ...] = ()
     is_only_pod: bool = False
     is_overload: bool = False
+    cpu_limit: MilliCpu = 0
+    """The limit that throttles all of the overloaded pods, if there is one."""
 
 
 class HarmTables:
@@ -115,6 +119,7 @@ def list_causes(world: World, lost: Rows) -> Iterator[tuple[str, Obstacle, Cause
 
 def _harm_rows(world: World, lost: Rows) -> Rows:
     rows: Rows = {}
+    limits: dict[str, MilliCpu] = {}
     for route, obstacle, cause in list_causes(world, lost):
         # All failed workers share one row, regardless of how many apps they ran.
         key = cause.key if cause.key == "node" else f"{cause.key} {cause.service}".strip()
@@ -139,7 +144,8 @@ def _harm_rows(world: World, lost: Rows) -> Rows:
             row["proxy"] = True
         row["overloaded"] &= cause.is_overload
         row["only"] &= cause.is_only_pod and cause.service == row["service"]
-    return rows
+        limits[key] = min(cause.cpu_limit, limits.get(key, cause.cpu_limit))
+    return rows | {key: rows[key] | {"cpu_limit": cpu} for key, cpu in limits.items() if cpu}
 
 
 class Diagnosis:
@@ -174,7 +180,10 @@ class Diagnosis:
         if error in (APP_ERROR, APP_HANGS):
             pods = pods or self._pods_behind(service)
             return self._follow_calls(service, pods, callers) or Cause(error, service, tuple(pods))
-        if error in ("no-endpoints", "no-name", OVERLOADED):
+        if error == OVERLOADED:
+            limit = self._find_cpu_limit(pods or self._pods_behind(service))
+            return self._explain_shortage(service, error, callers)._replace(cpu_limit=limit)
+        if error in ("no-endpoints", "no-name"):
             return self._explain_shortage(service, error, callers)
         if error not in ("connect-timeout", "gave-up", "refused"):
             return Cause(error, service, tuple(pods))
@@ -189,6 +198,12 @@ class Diagnosis:
             return Cause("cable", service, tuple(pods))
         is_closed = error == "refused" and not any(is_serving(self._world, pod) for pod in pods)
         return Cause("not-listening" if is_closed else error, service, tuple(pods))
+
+    def _find_cpu_limit(self, pods: list[Pod]) -> MilliCpu:
+        """Return the limit that throttles each of the pods that serve requests, or 0."""
+        load = self._world.traffic.state.load
+        limits = {throttling_limit(self._world, pod) for pod in pods if key_of(pod) in load}
+        return limits.pop() if len(limits) == 1 else 0
 
     def _explain_shortage(self, service: str, error: str, callers: tuple[str, ...]) -> Cause:
         """Explain why a Service has no endpoints, or too few."""

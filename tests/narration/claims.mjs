@@ -60,6 +60,15 @@ const isFailed = (truth, name) =>
   total(routesTo(truth, [name]), "failed") > 0 || (truth.dependencies.includes(name) && total(truth.routes, "failed") > 0);
 const hasErrors = (truth, { name }) => isFailed(truth, name);
 
+const isAtLimit = ({ cpuUsed }, { key, cpuLimit }) => Boolean(cpuLimit) && cpuUsed[key] >= 0.95 * cpuLimit;
+
+/** A limit is only named if a pod has reached it, and it has to be named if every pod has. */
+function namesLimit(truth, name, limit) {
+  const pods = podsOf(truth, name);
+  if (limit) return pods.some((pod) => isAtLimit(truth, pod) && pod.cpuLimit === limit);
+  return !pods.length || !pods.every((pod) => isAtLimit(truth, pod) && pod.cpuLimit === pods[0].cpuLimit);
+}
+
 function wasEvicted({ pods }, name) {
   const there = pods.filter(({ node }) => node === name);
   return there.length > 0 && there.every(({ deleted }) => deleted);
@@ -102,8 +111,9 @@ export const CLAIMS = {
   "no-pods": (truth, { name }) => !livePods(truth, name).length,
   unready: (truth, { name }) => !livePods(truth, name).some((pod) => pod.ready && responds(truth, pod)),
   unlisted: (truth, { name }) => livePods(truth, name).some(({ key }) => truth.running[key]),
-  overloaded: (truth, { name }) =>
-    truth.dependencies.includes(name) || routesTo(truth, [name]).some(({ errors }) => errors.includes("overloaded")),
+  overloaded: (truth, { name, limit }) =>
+    namesLimit(truth, name, limit) &&
+    (truth.dependencies.includes(name) || routesTo(truth, [name]).some(({ errors }) => errors.includes("overloaded"))),
   "no-service": ({ services }, { name }) => !services.includes(name),
   stopping: hasErrors,
   "not-listening": hasErrors,
@@ -122,7 +132,9 @@ export const CLAIMS = {
   "workers-failed": ({ machines }, { names }) =>
     names.every((name) => !machines[name].isHeard) &&
     Object.entries(machines).every(([name, { power, stopped }]) => name.startsWith("cp-") || names.includes(name) || !(power === "off" || stopped.includes("kubelet"))),
-  "survivors-overloaded": ({ routes, dependencies }) => dependencies.length > 0 || routes.some(({ errors }) => errors.includes("overloaded")),
+  "survivors-overloaded": (truth, { isThrottled }) =>
+    (!isThrottled || truth.pods.some((pod) => isAtLimit(truth, pod))) &&
+    (truth.dependencies.length > 0 || truth.routes.some(({ errors }) => errors.includes("overloaded"))),
   "not-replaced": ({ pods }, { name, node }) => pods.some((pod) => pod.key.endsWith(`/${name}`) && pod.node === node && pod.deleted),
   starting: ({ pods, cannotCall, machines }) =>
     pods.some(({ key, node, ready, deleted }) => machines[node]?.power === "on" && !ready && !deleted && !cannotCall.includes(key)),

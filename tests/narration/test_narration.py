@@ -61,6 +61,7 @@ SCRIPTS = [
     "default: kubectl autoscale deploy/web --cpu=70% --min=2 --max=10; watch 20; load 100/s http://shop.local/; watch 10",
     "default: add-control-plane; wait 60; watch 2; cut cp-1 cp-3; cut cp-1 cp-4; cut cp-2 cp-3; cut cp-2 cp-4; watch 5",
     "default: fill-disk worker-3 97%; wait 150; watch 1",
+    "default: load 100/s http://shop.local/pay; watch 3; kubectl set resources deploy/pay --limits=cpu=4; wait 60; load 900/s http://shop.local/pay; watch 3",
 ]
 WEAKNESS_SCRIPTS = [
     *(f"{SLOW_PROXIES}: {each}" for each in weaknesses("pay", "worker-3").values()),

@@ -7,6 +7,7 @@ from itertools import combinations, pairwise
 from msgspec.structs import asdict
 
 from simulation.kube.api.printing.pods import pod_status
+from simulation.kube.network.metrics.server import current_cpu_usage
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
@@ -59,6 +60,11 @@ def reality(lab):
                 "isOnline": world.links.can_connect("internet", name),
             }
             for name, each in world.machines.items()
+        },
+        "cpuUsed": {
+            key: current_cpu_usage(world, pod)
+            for key in traffic.load
+            if (pod := world.store.get(Pod, key))
         },
         "cables": [list(pair) for pair in world.links.faulty_pairs()],
         "rotation": [pod for pod, is_in in traffic.rotation.items() if is_in],
@@ -174,6 +180,7 @@ def records(world):
                 ],
                 "image": pod.spec.containers[0].image,
                 "requests": dict(requests_of(pod)),
+                "cpuLimit": pod.spec.containers[0].resources.limits.cpu,
                 "probes": [
                     kind for kind in PROBES if getattr(pod.spec.containers[0], f"{kind}_probe")
                 ],

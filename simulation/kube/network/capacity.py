@@ -90,6 +90,14 @@ def capacity_of(cluster: NetworkCluster, pod: Pod) -> MilliRate:
     return rps_per_core(cluster, pod) * cpu
 
 
+def throttling_limit(cluster: NetworkCluster, pod: Pod) -> MilliCpu:
+    """Return the CPU limit that caps a pod's requests, or 0 if its node would run out of CPU first."""
+    machine = cluster.machines.get(pod.spec.node_name)
+    if machine is None or (limit := cpu_ceiling(machine, pod)) == usable_cpu(machine):
+        return 0
+    return limit if capacity_of(cluster, pod) == rps_per_core(cluster, pod) * limit else 0
+
+
 def allowance_of(cluster: NetworkCluster, key: str, pod: Pod) -> MilliRate:
     """Return the rate that a pod can serve for the sender whose requests are being solved."""
     if allowance := cluster.traffic.allowances.get(key):

@@ -97,6 +97,8 @@ export interface HarmRow {
   apps?: string[];
   /** Whether the requests only fail because the pods that outlived a node are overloaded. */
   overloaded?: boolean;
+  /** The limit that throttles the overloaded pods, in millicores. For several apps, it's the lowest one. */
+  cpu_limit?: number;
 }
 
 /** See simulation/kube/faults/outage_log.py. */

@@ -76,6 +76,14 @@ def test_failing_requests_have_a_cause_and_an_action(line, cause, action):
     assert actions_of(lab, found["outage"]["1"]) == [action]
 
 
+@pytest.mark.parametrize(("limit", "blamed"), [("300m", 300), ("1900m", None), ("4", None)])
+def test_an_overload_is_only_blamed_on_a_cpu_limit_that_the_pod_can_reach(limit, blamed):
+    resize = f"kubectl set resources deploy/pay --limits=cpu={limit}"
+    lab = after(resize, "wait 60s", "load 9000/s http://shop.local/pay", "wait 3s")
+
+    assert tables(lab)["harm"]["overloaded default/pay"].get("cpu_limit") == blamed
+
+
 @pytest.mark.parametrize(
     ("line", "cause", "service"),
     [

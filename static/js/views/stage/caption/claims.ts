@@ -52,13 +52,17 @@ const SENTENCES = {
   stopping: (params: Name) => t("Requests still go to a {name} pod that’s shutting down.", params),
   "not-listening": (params: Name) => t("Requests go to a {name} pod that isn’t listening.", params),
   cable: (params: Name) => t("A network fault is blocking the way to {name}.", params),
-  overloaded: (params: Name) => t("{name} gets more requests than its pods can handle.", params),
+  overloaded: ({ name, limit }: Name & { limit?: number }) =>
+    limit
+      ? t("{name} gets more requests than its {limit} CPU limit allows.", { name, limit: `${limit}m` })
+      : t("{name} gets more requests than its pods can handle.", { name }),
   error: ({ name, cause }: Name & { cause: string }) =>
     name
       ? t("Requests to {name} fail: {cause}.", { name, cause: causeWord(cause) })
       : t("Requests are failing: {cause}.", { cause: causeWord(cause) }),
   "unknown-host": (params: Name) => t("{name} calls a name that DNS doesn’t know.", params),
-  "survivors-overloaded": () => t("The remaining pods are overloaded."),
+  "survivors-overloaded": ({ isThrottled }: { isThrottled: boolean }) =>
+    isThrottled ? t("The remaining pods hit their CPU limit.") : t("The remaining pods are overloaded."),
   problem({ reason, name }: Name & { reason: Reason; service: string }) {
     // These sentences are written for a place beside their object, so many don't name it.
     const text = because(reason).replaceAll("`", "");

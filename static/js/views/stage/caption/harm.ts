@@ -56,7 +56,7 @@ function aboutCluster(store: Tables, harm: HarmRow): Story | undefined {
   switch (cause) {
     case "node": {
       const isOnlyPod = only && loss[0].key === "off";
-      const overload = harm.overloaded ? [claim("survivors-overloaded")] : [];
+      const overload = harm.overloaded ? [claim("survivors-overloaded", { isThrottled: Boolean(harm.cpu_limit) })] : [];
       const happened = isOnlyPod ? [claim("only-pod", { name, app: nameOf(service) })] : [...loss, ...overload];
       return { next, happened: isOnlyPod && !isDependency(store, harm) ? happened : [...happened, hurt] };
     }
@@ -88,8 +88,8 @@ function aboutService(store: Tables, harm: HarmRow): Story {
     const next = (pod && pendingPods(store, [pod])?.next) ?? newPods(store, apps);
     return { subject, next, happened: [claim("app-pending", { name }), hurt] };
   }
-  if (cause === "stopping" || cause === "overloaded" || cause === "cable")
-    return { subject, happened: [claim(cause, { name }), hurt] };
+  if (cause === "overloaded") return { subject, happened: [claim(cause, { name, limit: harm.cpu_limit }), hurt] };
+  if (cause === "stopping" || cause === "cable") return { subject, happened: [claim(cause, { name }), hurt] };
   // A problem names the field at fault.
   const problem =
     Object.values(store.table("problem")).find(
