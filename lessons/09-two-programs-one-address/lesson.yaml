@@ -24,6 +24,10 @@ controls:
     kind: button
     run:
       - &call kubectl exec deploy/web -c web -- curl localhost:9000
+  port:
+    kind: button
+    each: '["localhost:9000", "page:8080", "localhost:8080"]'
+    run: ["kubectl exec deploy/raffle -c tickets -- curl {item}"]
   address:
     kind: button
     each: '["localhost", "raffle", "10.244.11.2"]'
@@ -44,6 +48,26 @@ controls:
     kind: tap
     each: pods("raffle").filter(p, p.ready && p.status == "Running").map(p, p.name)
     run: ["kubectl exec {item} -c page -- curl -s localhost:9000"]
+  place:
+    kind: drag
+    each: '["tickets"]'
+    value: '[deployment("web").images.size() > 1 ? "web" : "raffle"]'
+    runs:
+      web: [*remove, *add]
+      raffle:
+        - >-
+          kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/1"}]'
+        - >-
+          kubectl patch deployment raffle --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/-",
+          "value":{"name":"tickets","image":"ghcr.io/shop/tickets:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}}]'
+  folder:
+    kind: choice
+    options: [/shared, "{folder}", /prizes]
+    value: object("Deployment", "raffle").spec.template.spec.containers[0].volumeMounts[0].mountPath
+    run:
+      - >-
+        kubectl patch deployment raffle --type=json
+        -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"{value}"}]'
 
 steps:
   - id: move
@@ -77,9 +101,12 @@ steps:
 
   - id: inside
     figures: [pod raffle calls]
+    controls: [port]
     do:
       terminal: 'kubectl exec deploy/raffle -c tickets -- curl localhost:8080'
+      prints: 'Welcome to the raffle'
       slips:
+        itself: 'kubectl exec .*raffle.*curl .*localhost:9000'
         by-name: 'kubectl exec .*curl .*page(:\d+)?/?\s*$'
     after: {light: [address]}
 
@@ -213,12 +240,13 @@ steps:
     rule: {about: crash/after}
 
   - id: your-turn
-    figures: ["pod {app} solo images volumes"]
+    figures: [pod web raffle volumes]
+    controls: [place, replicas, folder]
+    explanations: always
     challenge:
-      reveals: '^k(ubectl)? (describe|logs|exec) '
       speed: 4
       hints_done:
-        - 'deployment("{app}").images.exists(i, i.contains("backup"))'
+        - 'deployment("raffle").images.size() > 1 && deployment("raffle").replicas == 1'
 
   - id: settings
     optional: true

@@ -98,6 +98,7 @@ steps:
         class: 'object("Ingress", "raffle").spec.ingressClassName != "nginx"'
         backend: 'ingress("raffle").exists && request("http://shop.local/raffle").code >= 500'
         exact: 'request("http://shop.local/raffle").pod.startsWith("page-") && request("http://shop.local/raffle/7").pod.startsWith("web-")'
+        service: '"shop.local/raffle" in ingress("raffle").paths && !request("http://shop.local/raffle").pod.startsWith("page-")'
         unmatched: 'ingress("raffle").exists && request("http://shop.local/raffle").pod.startsWith("web-")'
       solution: [kubectl apply -f raffle-right.yaml]
       also:
@@ -106,6 +107,7 @@ steps:
         class: [kubectl create ingress raffle --class=traefik "--rule=shop.local/raffle*=page:80"]
         backend: [kubectl create ingress raffle --class=nginx "--rule=shop.local/raffle*=raffle:80"]
         exact: [kubectl create ingress raffle --class=nginx --rule=shop.local/raffle=page:80]
+        service: [kubectl create ingress raffle --class=nginx "--rule=shop.local/raffle*=cart:80"]
         unmatched: [kubectl create ingress raffle --class=nginx "--rule=raffle.local/raffle*=page:80"]
     after: {light: [service/page]}
 
@@ -181,7 +183,7 @@ steps:
     rule: {about: summary/rule}
 
   - id: your-turn
-    figures: ["ingress http://{host}/{path}/42 tested plain ports web site api"]
+    figures: ["ingress http://{host}/{path}/42 tested plain ports site api"]
     challenge:
       reveals: '^k(ubectl)? (describe ing|(get|describe) (svc|service))'
       hints_done:

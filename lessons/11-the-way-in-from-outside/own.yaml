@@ -8,7 +8,7 @@ spec:
     - host: raffle.local
       http:
         paths:
-          - path: /raffle
+          - path: /page
             pathType: Prefix
             backend:
               service:

@@ -90,10 +90,29 @@ def test_a_phones_lever_applies_each_choice_and_keeps_the_picture(visit: Visit) 
 
     tap(page, "shop.local", "/raffle", "Prefix", "cart")
     expect(page.locator("#coach")).to_be_in_viewport()
-    assert page.locator("#place").bounding_box()["height"] >= 250
+    expect(learner.column.locator(".sentence")).to_be_in_viewport(ratio=1)
+    for blank in page.get_by_role("list", name="raffle.yaml").get_by_role("button").all():
+        expect(blank).to_be_in_viewport(ratio=0.9)
+    expect(page.locator("#place [data-matched]")).to_be_in_viewport(ratio=0.9)
     tap(page, "page")
 
     expect(learner.column).to_have_attribute("data-at", "rule/after")
+    expect(learner.column.get_by_role("blockquote")).to_contain_text("fit on my flyers")
+
+
+def test_a_phones_challenge_opens_with_its_lever_or_its_controls(visit: Visit) -> None:
+    visitor = visit(**PHONE)
+    page = visitor.open_challenge("the-way-in-from-outside")
+    file = page.get_by_role("list", name="ingress.yaml")
+    expect(file.get_by_role("button", name="host")).to_have_attribute("aria-pressed", "true")
+    tap(page, "shop.local")
+    # A path is chosen with its Service in view.
+    expect(file.get_by_text("name: site")).to_be_in_viewport(ratio=0.9)
+
+    visitor.open_challenge("two-programs-one-address")
+    page.get_by_role("button", name="Move to raffle pod").tap()
+    expect(page.locator("#place [data-file]")).to_have_text("prize.txt")
+    expect(page.get_by_role("tab")).to_have_count(0)
 
 
 def test_a_solved_task_shows_its_result_without_the_builder_or_the_instruction(

@@ -117,7 +117,6 @@ SELECTOR = Edit(
 )
 RESOURCES = "kubectl set resources deploy/{} --requests={}"
 SCALE_WEB = "kubectl scale deployment web --replicas={}"
-BACKUP = "              - name: backup\n                image: ghcr.io/shop/backup:1.0\n"
 HOOK = "            lifecycle:\n              preStop: {sleep: {seconds: 5}}\n"
 RESTORE = [Press(f"power-on cp-{n}") for n in (1, 2)] + [Press("start-process worker-3 kubelet"), 6]
 
@@ -146,12 +145,12 @@ MISTAKES: list[Case] = [
     (9, "by-address", ["kubectl exec deploy/web -- curl 10.244.11.2:8000"], "check the port, `8000`"),
     (9, "volume", ["cat /shared/prize.txt"], "start the command with `kubectl exec`"),
     (9, "volume", ["kubectl exec deploy/raffle -- cat /shared/prize.txt"], "That ran in `page`"),
-    (9, CHALLENGE, [Edit("app.yaml", "", BACKUP)], "Line 47 is indented too far"),
+    (9, "mount", [Edit("deployment.yaml", "", "                - name: files\n")], "Line 26 is indented too far"),
     (10, "write", [SELECTOR], "Line 7: This selector doesn’t use matchLabels"),
     (10, "write", ["kubectl expose deployment page --port=81", SELECTOR], "doesn’t use matchLabels"),
     (11, "match", [Press(PRIZE.format("/cart/win/*"))], "`/cart/win/*`, `*` is an ordinary character"),
     (14, "crash", [Edit("pay.yaml", "value: UTC", "value: UTC\n            - name: PORT\n              value: 8080")], "needs quotes"),
-    (11, "own", [Edit("own.yaml", "path: /raffle", "path: raffle")], "starts with a slash, as in `/raffle`"),
+    (11, "own", [Edit("own.yaml", "path: /page", "path: raffle")], "starts with a slash, as in `/raffle`"),
     (11, "own", [Edit("own.yaml", "port:\n                  number: 8080", "port: 80")], "indent `number: 80` below it"),
     (11, CHALLENGE, [Edit("ingress.yaml", UNFINISHED_RULES, RULES.replace("- path: /{", "  path: /{"))], "Line 14 starts a list item"),
     (11, CHALLENGE, [Edit("ingress.yaml", UNFINISHED_RULES, RULES.replace("- path: /{", "path: /{"))], "Line 14 starts a list item"),

@@ -101,7 +101,7 @@ def other_values(field: Field, scene: Scene) -> list[str]:
         return amounts
     found = dict.fromkeys([*scene.get(role, []), *STANDARD_VALUES.get(role, [])])
     others = [each for each in found if each != field.value]
-    if role == "host":
+    if role == "host" and not others:
         others.append(f"http://{field.value}")
     if not others and re.fullmatch(r"[A-Za-z][\w-]*", field.value):
         others = [each for each in scene.get("name", []) if each != field.value]

@@ -18,6 +18,9 @@ HINT_COUNT = 3
 WRONG_HINT_COUNT = (
     f"Write exactly {HINT_COUNT} hints: where to look, what to consider, and what to do."
 )
+OWNER = "owner says"
+"""The part with a line for the shop's owner."""
+OWNER_PHASES = ("say", "predict", "do", "after")
 
 
 class SectionSpec(msgspec.Struct):
@@ -43,6 +46,8 @@ def expected_sections(structure: Structure, step: Step) -> dict[str, SectionSpec
     for phase in step.phases():
         if phase not in ("debrief", "challenge"):
             found[phase] = _OF[phase](structure, step)
+        if phase in OWNER_PHASES:
+            found[phase].may[OWNER] = SectionSpec(text=True)
     return found
 
 

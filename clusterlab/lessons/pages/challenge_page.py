@@ -18,7 +18,7 @@ from clusterlab.content.tasks.hints import order_hints
 from clusterlab.content.tasks.schema import Task
 from clusterlab.disclosure import Withheld, withheld_from
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.runs import challenge, job_queue
+from clusterlab.lessons.runs import challenge, job_queue, notes
 
 
 def describe_controls(run: Run, lesson: Lesson, language: str) -> list[dict[str, Any]]:
@@ -62,6 +62,10 @@ def describe_challenge(run: Run, lesson: Lesson, language: str) -> dict[str, Any
         "requirements": text.task.items,
         "view": {"figures": view.figures, "rows": view.rows},
         "files": task.definition.files,
+        "needs_typing": not all(
+            line.startswith(("wait ", "settle")) or notes.is_from_control(lesson, step.id, line)
+            for line in task.definition.solution
+        ),
         "about": names_in(commands, task.files),
         "is_open": run.awaited.get("kind") != job_queue.OPEN,
         "checks": describe_checks(task, shown, language),

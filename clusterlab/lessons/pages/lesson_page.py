@@ -21,7 +21,8 @@ from clusterlab.content.lessons.solution_actions import (
     step_actions,
 )
 from clusterlab.content.lessons.subjects import names_in
-from clusterlab.content.texts import Section, Text
+from clusterlab.content.lessons.text_validation import OWNER
+from clusterlab.content.texts import Section, Text, to_plain_text
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.pages import builder, challenge_page, next_steps, questions, review
 from clusterlab.lessons.runs import (
@@ -101,6 +102,13 @@ def _phase(lesson: Lesson, step: Step, phase: str, said: Section | None) -> Any:
     if phase == "challenge" and step.challenge is not None:
         return {"slowdown": step.challenge.slowdown, "reveals": step.challenge.reveals}
     said = said or Section(0)
+    described = _written_phase(lesson, step, phase, said)
+    if lines := _part(said, OWNER).text:
+        described["owner"] = " ".join(map(to_plain_text, lines))
+    return described
+
+
+def _written_phase(lesson: Lesson, step: Step, phase: str, said: Section) -> dict[str, Any]:
     if phase == "do":
         return _do(lesson, step, said)
     if phase == "run":

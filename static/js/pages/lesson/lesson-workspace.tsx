@@ -103,6 +103,8 @@ function toolArea(player: Player): ToolArea {
   const isCovered = Boolean(player.challenge) && !player.isSolvingChallenge;
   const tool = isCovered ? "" : dock.shown;
   const shown = details && (selection.isInFront || !tool) ? "inspector" : tool;
+  // A phone's menu has the terminal, for a challenge that its controls can solve.
+  const hasTabs = shown || (player.isSolvingChallenge && (!player.isPhone || player.challenge!.needs_typing));
   const area = dock.area([
     { id: "inspector", label: t("Inspector"), content: details && <Inspector lab={lab}>{details}</Inspector> },
   ]);
@@ -120,9 +122,7 @@ function toolArea(player: Player): ToolArea {
             {panel.content}
           </>
         ),
-        isUnlisted:
-          !(shown || player.isSolvingChallenge) ||
-          !(panel.id === "inspector" ? details : dock.introduced.has(panel.id)),
+        isUnlisted: !hasTabs || !(panel.id === "inspector" ? details : dock.introduced.has(panel.id)),
       })),
     ),
     onShow(id, isPointer) {

@@ -24,6 +24,8 @@ export interface Stop {
 export interface Phase extends Question {
   light?: string[];
   hints: Text[];
+  /** What the shop's owner says. */
+  owner?: string;
 
   // A task
   control: string;
@@ -172,6 +174,8 @@ export interface Challenge {
   requirements: Text[];
   view?: Pick<Picture, "figures" | "rows">;
   files: string[];
+  /** Whether the solution takes more than the step's controls. */
+  needs_typing: boolean;
   about: string[];
   is_open: boolean;
   checks: Check[];

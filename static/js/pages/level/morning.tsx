@@ -5,7 +5,7 @@ import { t } from "../../words.js";
 import { EVERYTHING } from "./bars.tsx";
 import { Excerpt } from "./excerpt.tsx";
 import styles from "./level.module.css";
-import { Owner } from "./owner.tsx";
+import { Owner } from "../../ui/owner.tsx";
 import type { Day } from "./types.ts";
 
 export function Morning({ day, file, onGuess }: { day: Day; file: string; onGuess(app: string): void }): VNode {

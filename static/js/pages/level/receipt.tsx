@@ -7,7 +7,7 @@ import { listed, number, t } from "../../words.js";
 import { describeCost } from "./bars.tsx";
 import { Excerpt } from "./excerpt.tsx";
 import cards from "./level.module.css";
-import { Owner } from "./owner.tsx";
+import { Owner } from "../../ui/owner.tsx";
 import styles from "./receipt.module.css";
 import type { LevelData, Report, Stamp } from "./types.ts";
 

@@ -53,7 +53,7 @@ def test_a_broken_route_shows_its_values_without_pointing_out_the_wrong_ones():
     [file] = step_pieces("the-way-in-from-outside", "own")
 
     shown = [line["initial"] for line in file["lines"] if line["choices"]]
-    assert shown == ["/raffle", "Prefix", "page", "8080"]
+    assert shown == ["/page", "Prefix", "page", "8080"]
 
 
 def test_every_gap_in_a_rule_is_left_for_the_learner():

@@ -14,7 +14,9 @@ export function builderPanels(player: Player): Panel[] {
     dock,
     run: { state },
   } = player;
-  const isOffered = challenge ? challenge.is_open : player.isDoing && dock.build.parts.length > 0;
+  const isOffered = challenge
+    ? challenge.is_open && challenge.needs_typing
+    : player.isDoing && dock.build.parts.length > 0;
   const isShown = dock.shown === "builder";
   if (!isOffered || !(player.isPhone || isShown)) return [];
   return [

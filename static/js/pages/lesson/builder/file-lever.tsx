@@ -1,4 +1,4 @@
-// A lever for one blank of a file at a time, below the lines that lead up to it. It's short, so the picture stays in view.
+// A lever for one blank of a file at a time, below the part of the file that has the blanks. The picture stays in view.
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -6,7 +6,7 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
 import styles from "./file-lever.module.css";
-import { type FilePieces, blanksOf } from "./pieces.ts";
+import { type FilePieces, blanksOf, indentOf, itemLines } from "./pieces.ts";
 
 /** Where indentation is the exercise, the choices differ only in their spaces. */
 const showSpaces = (choice: string) => choice.replace(/^ +/, (spaces) => "·".repeat(spaces.length));
@@ -19,12 +19,17 @@ export function FileLever({ player: { dock }, part }: { player: Player; part: Fi
   const chosen = picks[selected] ?? line.initial;
   const blanks = blanksOf(part);
 
-  // The lines above a blank say what it's for.
+  // The view reaches as far as it can into the next blanks and this one's list item. The lines above fill the rest.
   useLayoutEffect(() => {
     const box = file.current!;
-    const { offsetTop, offsetHeight } = box.children[selected] as HTMLElement;
-    box.scrollTop = offsetTop + offsetHeight - box.clientHeight;
-  }, [selected, chosen]);
+    const rows = [...box.children] as HTMLElement[];
+    const endOf = (index: number) => rows[index].offsetTop + rows[index].offsetHeight;
+    const [top, height] = [rows[selected].offsetTop, box.clientHeight];
+    const wanted = [...blanks, ...itemLines(part, selected)];
+    const last = Math.max(selected, ...wanted.filter((index) => endOf(index) - top <= height));
+    const isInView = top >= box.scrollTop && endOf(last) <= box.scrollTop + height;
+    if (!isInView) box.scrollTop = rows.find(({ offsetTop }) => offsetTop >= endOf(last) - height)?.offsetTop ?? top;
+  }, [part.name, selected, chosen]);
 
   return (
     <div class={styles.lever}>
@@ -45,7 +50,7 @@ export function FileLever({ player: { dock }, part }: { player: Player; part: Fi
         </div>
         <ol ref={file} class={styles.file} aria-label={part.name} lang="en" tabIndex={0}>
           {part.lines.map(({ prefix, choices, initial }, index) => (
-            <li key={index} style={{ "--indent": `${prefix.length - prefix.trimStart().length}ch` }}>
+            <li key={index} style={{ "--indent": `${indentOf(prefix)}ch` }}>
               {choices.length ? (
                 <button type="button" aria-pressed={index === selected} onClick={() => build.select(index)}>
                   {prefix}

@@ -23,6 +23,15 @@ export type Picks = string[];
 export const blanksOf = ({ lines }: FilePieces): number[] =>
   lines.flatMap(({ choices }, index) => (choices.length ? index : []));
 
+export const indentOf = (prefix: string): number => prefix.length - prefix.trimStart().length;
+
+/** Return the indexes of the other lines of the list item that starts on a line. */
+export function itemLines({ lines }: FilePieces, start: number): number[] {
+  const indent = indentOf(lines[start].prefix);
+  const end = lines.findIndex(({ prefix }, index) => index > start && indentOf(prefix) <= indent);
+  return [...lines.keys()].slice(start + 1, end < 0 ? undefined : end);
+}
+
 /** Return the first empty blank after a line, or else the first one in the file, or -1. */
 export function nextBlank(part: FilePieces, picks: Picks, after = -1): number {
   const empty = blanksOf(part).filter((index) => !picks[index] && !part.lines[index].initial);

@@ -1,6 +1,7 @@
 // The text beside the picture: one phase of a step at a time.
 
 import type { ComponentChildren, VNode } from "preact";
+import { Owner } from "../../../ui/owner.tsx";
 import { many, t } from "../../../words.js";
 import { paragraphs, sentence, written } from "../../../workspace/text/prose.tsx";
 import { firstUsesOnly } from "../../../workspace/text/underlines.ts";
@@ -34,7 +35,7 @@ const PHASES: Record<PhaseName, (player: Player) => ComponentChildren> = {
 };
 
 export function Screen({ player }: { player: Player }): VNode {
-  const { state, step } = player.run;
+  const { state, step, phase } = player.run;
   // The learner's changes disappear in a rewind. A summary only needs its picture back.
   const wasRewound = step.resets === state.phase && !["debrief", "rule"].includes(state.phase);
   // Feedback on this task matters more than the verdict on an earlier answer.
@@ -42,6 +43,8 @@ export function Screen({ player }: { player: Player }): VNode {
   // An outcome comes before its verdict. So does an instruction in the few lines above a phone's tool.
   const isVerdictLast =
     ["run", "after"].includes(state.phase) || (player.isPhone && player.isDoing && Boolean(player.dock.shown));
+  // The owner's line is about the step as it usually goes, and a phone's feedback takes its place.
+  const hasOwner = !state.waits && !state.differed && !player.progress.isReading && !(player.isPhone && needsRoom);
   // A new element is read from its start. A challenge's brief stays the same when its lab arrives.
   const key = player.challenge && !state.done ? state.at : player.moment;
   return (
@@ -54,6 +57,7 @@ export function Screen({ player }: { player: Player }): VNode {
           <>
             {!isVerdictLast && !needsRoom && verdicts(player.run)}
             {wasRewound && <p class="kicker">↺ {t("Lab rewound")}</p>}
+            {hasOwner && phase.owner && <Owner line={phase.owner} />}
             {firstUsesOnly(state.waits ? caughtUp() : PHASES[state.phase](player))}
             {isVerdictLast && !needsRoom && <div class={styles.verdicts}>{verdicts(player.run)}</div>}
             {player.isExperimenting ? (

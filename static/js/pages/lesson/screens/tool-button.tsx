@@ -3,7 +3,6 @@
 import type { ComponentChildren } from "preact";
 import { t } from "../../../words.js";
 import { mainButton } from "../../../workspace/text/prose.tsx";
-import { blanksOf, isFilled } from "../builder/pieces.ts";
 import { isSettling } from "../coach/settling.ts";
 import type { Player } from "../player.ts";
 import { offer } from "./parts.tsx";
@@ -20,10 +19,7 @@ export function toolButton({
 }: Player): ComponentChildren {
   if (dock.shown === "builder") {
     const send = build.isReady ? () => build.send() : undefined;
-    if (build.needsButton) return mainButton(build.label, send, { "data-build": true });
-    // Only an empty blank brings the lever to itself.
-    const hasOthers = build.file && isFilled(build.file, build.picks) && blanksOf(build.file).length > 1;
-    return hasOthers && mainButton(t("Next choice"), () => build.step(1));
+    return build.needsButton && mainButton(build.label, send, { "data-build": true });
   }
   if (dock.shown === "editor" && editor.name) {
     // Saving a file changes nothing until a command uses it.

@@ -105,8 +105,8 @@ export class LessonTools extends Tools {
       return { id: "terminal" };
     if (control === "editor") return { id: "editor", file };
     const { challenge, isPhone } = this.player;
-    if (!isPhone && challenge?.text.some((text) => plainText(text).includes(challenge.files[0])))
-      return { id: "editor" };
+    if (challenge?.text.some((text) => plainText(text).includes(challenge.files[0])))
+      return { id: isPhone ? "builder" : "editor" };
     if (challenge) return { id: isPhone || (hasControls && !this.#teachesTyping) ? "" : "terminal" };
     if (hasControls || this.player.controls.output) return { id: "" };
     // The next question is about the command's output.

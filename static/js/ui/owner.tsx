@@ -1,8 +1,8 @@
 // The shop's owner, saying one line. The page's template has her drawing, which the home page shares.
 
 import type { VNode } from "preact";
-import { t } from "../../words.js";
-import styles from "./level.module.css";
+import { t } from "../words.js";
+import styles from "./owner.module.css";
 
 export function Owner({ line }: { line: string }): VNode {
   return (
