@@ -29,7 +29,7 @@ from simulation.kube.rules.limits import (
     DOUBTED_ENDPOINTS_MAX,
 )
 from simulation.kube.rules.pods import selects
-from simulation.kube.rules.serving import server_of
+from simulation.kube.rules.serving_container import server_of
 from simulation.kube.store.descriptions import described_fields, description_of
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.owners import top_level_of

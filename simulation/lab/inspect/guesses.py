@@ -7,7 +7,7 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules import app_description
 from simulation.kube.rules.app_description import NONE, PREFIX, VARIABLE
 from simulation.kube.rules.container_process import memory_budget
-from simulation.kube.rules.serving import server_of
+from simulation.kube.rules.serving_container import server_of
 from simulation.kube.store.descriptions import described_fields
 from simulation.kube.world import World
 from simulation.lab.workloads import Workload, is_top_level
