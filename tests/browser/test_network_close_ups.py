@@ -27,3 +27,20 @@ def test_a_lever_changes_where_customers_go(
     page.get_by_role("radio", name=choice).check()
 
     expect(page.locator("[data-claim]")).to_contain_text(after)
+
+
+def test_a_service_keeps_its_address_while_a_pod_is_replaced(visit: Visit) -> None:
+    visitor = visit(panels="", bypass_csp=True).open_lab()
+    page, close_up = visitor.page, visitor.page.locator("[data-close-up]")
+    visitor.pause()
+    page.locator("#scene [data-key='default/cart'][data-kind=Service]").press("Enter")
+    page.locator("[data-zoom]").press("Enter")
+    sign = close_up.locator("[data-kind=Service]").inner_text()
+
+    close_up.get_by_role("button", name="Delete one").click()
+    visitor.advance_until(close_up.get_by_text("The new pod has a new IP"), step_s=5)
+
+    expect(close_up.locator("[data-verdict=endpoint] [data-kind=Pod]")).to_have_count(4)
+    expect(close_up.locator("[data-new]")).not_to_have_text(close_up.locator("s").inner_text())
+    assert close_up.locator("[data-kind=Service]").inner_text() == sign
+    assert visitor.axe_violations() == []

@@ -43,3 +43,21 @@ test("a Service's cause is only named while the picture explains", () => {
   assert.match(claim(true, typo), /No pod is labeled app=dael/);
   assert.deepEqual([claim(false), claim(false, typo)], ["The name deal leads to 1 pod.", "The name deal leads to no pod."]);
 });
+
+test("a pod only counts as a replacement once it's an endpoint, and an older sibling never does", () => {
+  const pod = (name, ip, more) => [`default/${name}`, { name, ip, ns: "default", app: "deal", workload: "deal", labels: { app: "deal" }, ports: [], ready: true, deleting: null, ...more }];
+  const storeWith = (...pods) => {
+    const endpoints = pods.filter(([, { ready }]) => ready).map(([key]) => key);
+    return storeOf({ pod: Object.fromEntries(pods), service: { "default/deal": { selector: { app: "deal" }, endpoints, target_ports: [80] } } });
+  };
+  const sibling = pod("sibling", "10.244.1.3");
+  let turnover;
+
+  const claims = [[pod("old", "10.244.1.2"), sibling], [sibling], [sibling, pod("new", "10.244.1.4", { ready: false })], [sibling, pod("new", "10.244.1.4")]].map((pods) => {
+    turnover = service.followTurnover(storeWith(...pods), "default/deal", turnover);
+    return service.claimOf(storeWith(...pods), "default/deal", true, turnover).claim;
+  });
+
+  assert.deepEqual(claims.map((claim) => claim.includes("a new IP")), [false, false, false, true]);
+  assert.deepEqual([turnover.former.name, turnover.successor.name], ["old", "new"]);
+});

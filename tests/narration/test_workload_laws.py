@@ -10,6 +10,7 @@ import msgspec
 
 from simulation.kube.objects.pod import Pod
 from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import free_lab_content
 from simulation.scenarios.player import CREATED_AT
@@ -26,7 +27,9 @@ WITH_LOGS = {
     "volumes": [{"name": "files", "emptyDir": {}}],
 }
 PATCH = json.dumps({"spec": {"template": {"spec": WITH_LOGS}}})
+SCALED_ONCE = [f"kubectl scale deploy cart --replicas={n}; wait 2s; wait 30s" for n in (3, 6)]
 SCRIPTS = [
+    *SCALED_ONCE,
     f"kubectl patch deploy cart -p '{PATCH}'; wait 2s; wait 1m; kill-container cart logs; wait 20s",
     "kubectl scale deploy web --replicas=0; wait 1s; kubectl scale deploy web --replicas=20; wait 20s",
     "kubectl set image deploy/web web=shop.local/web:9.9; wait 30s; kubectl rollout pause deploy/web",
@@ -46,17 +49,28 @@ def describe_pod(pod: Pod) -> dict[str, Any]:
     }
 
 
+def truth_of(lab: Lab) -> dict[str, Any]:
+    truth = everything(lab)
+    pods = {each.metadata.uid: each for each in lab.world.store.list(Pod)}
+    return truth | {"pods": [each | describe_pod(pods[each["uid"]]) for each in truth["pods"]]}
+
+
 def moments_of(script: str) -> Iterator[dict[str, Any]]:
     genesis = Genesis(1, "default", free_lab_content("default"), CREATED_AT)
     runner = Runner(first_snapshot(genesis).thaw())
+    first = truth_of(runner.lab)["pods"]
     for command in script.split("; "):
         runner.run([command])
         frames = FrameFolder(runner.lab)
         frames.subscribe(["apps", "inside"])
-        truth = everything(runner.lab)
-        pods = {each.metadata.uid: each for each in runner.lab.world.store.list(Pod)}
-        truth["pods"] = [each | describe_pod(pods[each["uid"]]) for each in truth["pods"]]
-        yield {"name": command, "tables": msgspec.to_builtins(frames.snapshot()), "truth": truth}
+        yield {
+            "name": command,
+            "at": runner.lab.world.now,
+            "tables": msgspec.to_builtins(frames.snapshot()),
+            "truth": truth_of(runner.lab),
+            "first": first,
+            "isScaledOnce": script in SCALED_ONCE,
+        }
 
 
 def test_the_close_ups_break_no_law_and_each_law_notices_its_planted_fault() -> None:

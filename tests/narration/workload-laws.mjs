@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import * as deployments from "../../static/js/views/close-ups/deployment-model.ts";
 import * as pods from "../../static/js/views/close-ups/pod-model.ts";
 
-const storeOf = ({ tables }) => ({ table: (name) => tables[name] ?? {} });
+const storeOf = ({ tables, at }) => ({ readAt: at, table: (name) => tables[name] ?? {} });
 const isFinished = ({ phase }) => ["Succeeded", "Failed"].includes(phase);
 const hasStopped = (truth, pod) => pod.phase === "Running" && !truth.running[pod.key];
 
@@ -35,6 +35,8 @@ const DEPLOYMENT_CLAIMS = {
   short: ({ own, spec }, { n }) => own.length + n === spec.replicas,
   surplus: ({ own, spec }, { n }) => own.length - n === spec.replicas,
   unready: ({ own, spec }, { n }) => own.length === spec.replicas && own.filter(({ ready }) => !ready).length === n,
+  made: ({ own, spec, before }, { n }) => own.length === spec.replicas && own.filter(({ key }) => !before.includes(key)).length === n,
+  deleted: ({ own, spec, before }, { n }) => own.length === spec.replicas && before.length - own.length === n,
   empty: ({ own, spec }) => !own.length && !spec.replicas,
   steady: ({ truth, own, spec }, { n }) => n === spec.replicas && own.filter(({ key, image }) => truth.running[key] && image === spec.image).length === n,
 };
@@ -63,10 +65,12 @@ const LAWS = {
       for (const [name, spec] of Object.entries(truth.templates)) {
         const census = deployments.censusOf(storeOf(screen), `default/Deployment/${name}`);
         if (!census.row) continue;
-        const own = truth.pods.filter((pod) => pod.replicaSet.replace(/-[^-]*$/, "") === `default/${name}` && !pod.deleted && !isFinished(pod));
-        const { key, params } = deployments.claimOf(census);
+        const isOwn = (pod) => pod.replicaSet.replace(/-[^-]*$/, "") === `default/${name}` && !pod.deleted && !isFinished(pod);
+        const [own, before] = [truth.pods.filter(isOwn), screen.first.filter(isOwn).map(({ key }) => key)];
+        const gap = screen.isScaledOnce ? deployments.gapOf(storeOf(screen), census) : undefined;
+        const { key, params } = deployments.claimOf(census, true, gap);
         yield [`${name}: the counts`, census.want === spec.replicas && census.have === own.length];
-        yield [`${name}: ${key}`, DEPLOYMENT_CLAIMS[key]({ truth, name, spec, own }, params)];
+        yield [`${name}: ${key}`, DEPLOYMENT_CLAIMS[key]({ truth, name, spec, own, before }, params)];
       }
     },
     // Pods that are being deleted still count.
@@ -76,6 +80,8 @@ const LAWS = {
 
 const moments = JSON.parse(readFileSync(0, "utf8"));
 const violations = (law, screens) => screens.flatMap((each) => [...law.check(each)].flatMap(([what, holds]) => (holds ? [] : `${each.name}: ${what}`)));
+const gaps = moments.filter(({ isScaledOnce }) => isScaledOnce).map((each) => deployments.gapOf(storeOf(each), deployments.censusOf(storeOf(each), "default/Deployment/cart")));
+assert.deepEqual(new Set(gaps.filter(Boolean).map(({ made }) => made.length)), new Set([0, 2]), "the close-up tells of each scaling");
 for (const [name, law] of Object.entries(LAWS)) {
   assert.deepEqual(violations(law, moments), [], name);
   assert.ok(violations(law, moments.map((each) => ({ ...each, ...law.plant(each) }))).length, `"${name}" didn't notice its planted fault`);

@@ -1,16 +1,15 @@
-// A Deployment as the control plane keeps it: the count that it wants above the count that it has, and its template.
+// A Deployment as the control plane keeps it: a place for each pod that it wants, the pods that it has in them, and its template.
 
 import type { VNode } from "preact";
 import type { AppRow } from "../../core/app-rows.ts";
 import { many, number, t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
 import { nameOf, useView } from "../figures/kit/view.ts";
-import { CUBE, CubeEdges } from "../stage/icons.tsx";
 import { activeGroups, latestDecision, rolloutActions } from "../stage/model/deployment-history.ts";
 import { imageTag, shorten } from "../stage/model/pods.ts";
-import type { Census } from "./deployment-model.ts";
+import type { Census, Gap } from "./deployment-model.ts";
 import styles from "./deployment-board.module.css";
-import { Board } from "./kit/art.tsx";
+import { Board, Cube, MissingCube } from "./kit/art.tsx";
 import { Stop } from "./kit/roads.tsx";
 
 /** Beyond this, each small cube stands for several pods. */
@@ -18,15 +17,16 @@ const CUBES_MAX = 12;
 const ROLLOUT_STEPS_MAX = 8;
 const REPLICA_SETS_MAX = 3;
 
-type Look = "wanted" | "ready" | "waiting" | "failing";
+type Look = "ready" | "waiting" | "failing";
 
 interface Props {
   census: Census;
+  gap?: Gap;
   color: string;
   shows: Record<"controller" | "replicaSets" | "rollout" | "details", boolean>;
 }
 
-export function DeploymentBoard({ census, color, shows }: Props): VNode {
+export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
   const { store, explains } = useView();
   const { key, name, row, members, want, have, ready } = census;
   const app = store.table("app")[key] as AppRow | undefined;
@@ -48,54 +48,77 @@ export function DeploymentBoard({ census, color, shows }: Props): VNode {
     all <= CUBES_MAX && looks.length === have
       ? looks
       : Array.from({ length: scaled(have) }, (_, i): Look => (i < scaled(ready) ? "ready" : "waiting"));
+  const made = gap?.made.length ?? 0;
   return (
     <>
-      <Board names={[`deployment/${name}`]} class={styles.board} style={{ "--app": color, "--cubes": scaled(all) }}>
+      <Board
+        names={[`deployment/${name}`]}
+        class={styles.board}
+        style={{ "--app": color, "--cubes": scaled(all) || 1 }}
+      >
         <Thing object={["Deployment", `${row.ns}/${name}`]} names={[]} class={styles.title}>
           <span>{t("Deployment")}</span> <b>{name}</b>
         </Thing>
         <div class={styles.counts}>
-          <span data-term="replicas">{t("Wants")}</span>
-          <b data-want>{number(want)}</b>
-          <Cubes looks={Array<Look>(scaled(want)).fill("wanted")} />
-          <span>{t("Has")}</span>
-          <b data-have data-level={have < want ? "warn" : undefined}>
-            {number(have)}
-          </b>
-          <Cubes looks={had} />
-          {(ready !== have || shows.details) && !shows.replicaSets && (
-            <em>{t("{ready} of {wanted} ready", { ready: number(ready), wanted: number(have) })}</em>
-          )}
-        </div>
-        <Thing names={["template"]} class={styles.template}>
-          <Stop end="template" class={styles.exit} />
-          <Cubes looks={["wanted"]} />
-          <span data-term="pod-template">{t("Pod template")}</span>
-          <span>
-            {row.images.map((image) => (
-              <code key={image}>{shows.details ? image : nameOf(image)}</code>
+          <p data-side="want" style={{ "--span": scaled(want) }}>
+            <span data-term="replicas">{t("Wants")}</span> <b data-want>{number(want)}</b>
+          </p>
+          <span class={styles.places} aria-hidden="true">
+            {Array.from({ length: scaled(all) }, (_, i) => (
+              <Place key={i} look={had[i]} isMade={i >= scaled(have) - scaled(made) && made > 0} />
             ))}
           </span>
-        </Thing>
+          <p data-side="have" style={{ "--span": scaled(have - made) }}>
+            <span>{t("Has")}</span>{" "}
+            <b data-have data-level={have < want ? "warn" : undefined}>
+              {number(have - made)}
+            </b>
+            {made > 0 && <b data-made> +{number(made)}</b>}
+            {((ready !== have && !gap) || shows.details) && !shows.replicaSets && (
+              <em>{t("{ready} of {wanted} ready", { ready: number(ready), wanted: number(have) })}</em>
+            )}
+          </p>
+        </div>
       </Board>
-      {app && shows.replicaSets && <ReplicaSets census={census} app={app} showsNames={shows.details} />}
-      {app && shows.controller && <Controller census={census} app={app} />}
-      {app && shows.rollout && <Rollout app={app} />}
+      <div class={styles.desk} style={{ "--app": color }}>
+        <Stamp images={row.images.map((image) => (shows.details ? image : nameOf(image)))} pressedFor={gap?.made[0]} />
+        <div>
+          {app && shows.replicaSets && <ReplicaSets census={census} app={app} showsNames={shows.details} />}
+          {app && shows.controller && <Controller census={census} app={app} />}
+          {app && shows.rollout && <Rollout app={app} />}
+        </div>
+      </div>
     </>
   );
 }
 
-const Cubes = ({ looks }: { looks: Look[] }): VNode => (
-  <span class={styles.cubes} aria-hidden="true">
-    {looks.map((look, i) => (
-      <svg key={i} viewBox="0 0 24 24" data-look={look}>
-        {CUBE.map((face) => (
-          <path key={face.d} {...face} />
-        ))}
-        <CubeEdges />
-      </svg>
-    ))}
+/** A place is an outline until a ready pod fills it. */
+const Place = ({ look, isMade }: { look?: Look; isMade: boolean }): VNode => (
+  <span data-look={look} data-made={isMade || undefined}>
+    {look && <Cube status={({ ready: "ok", waiting: "start", failing: "bad" } as const)[look]} />}
+    {(!look || look === "waiting") && <MissingCube />}
   </span>
+);
+
+/** The template is a rubber stamp, which comes down once for each decision. */
+const Stamp = ({ images, pressedFor }: { images: string[]; pressedFor?: string }): VNode => (
+  <Thing key={pressedFor} names={["template"]} class={styles.stamp} data-pressed={pressedFor && ""}>
+    <svg viewBox="0 0 60 30" aria-hidden="true">
+      <path d="M8 30q16-1 17-14a9 8 0 1 1 10 0q1 13 17 14z" />
+      <path d="M25 7q1.5-3 5-3" data-shine />
+    </svg>
+    <span>
+      <Stop end="template" class={styles.exit} />
+      <Stop end="alley" class={styles.alley} />
+      <Cube />
+      <b data-term="pod-template">{t("Pod template")}</b>
+      <span>
+        {images.map((image) => (
+          <code key={image}>{image}</code>
+        ))}
+      </span>
+    </span>
+  </Thing>
 );
 
 /** The controller explains the outcome, so its steps stay hidden while a question is open. */
@@ -143,7 +166,7 @@ function ReplicaSets({ census, app, showsNames }: { census: Census; app: AppRow;
         const count = pods.filter(({ ready }) => ready).length;
         return (
           <Thing key={name} object={["ReplicaSet", `${app.ns}/${name}`]} level={failure ? "bad" : ""}>
-            <code data-match={name === app.groups[0].name || undefined}>{shorten(imageTag(image))}</code>{" "}
+            <code data-current={name === app.groups[0].name || undefined}>{shorten(imageTag(image))}</code>{" "}
             {showsNames && <code>{name.slice(app.name.length + 1)} </code>}
             <span>
               {census.members.length
@@ -166,7 +189,7 @@ function Rollout({ app }: { app: AppRow }): VNode {
       {steps.length > 0 && (
         <ol class={styles.steps}>
           {steps.map(({ verb, isNew, pod }) => (
-            <li key={verb + pod} data-match={isNew || undefined}>
+            <li key={verb + pod} data-current={isNew || undefined}>
               {verb === "created" ? "+" : "−"} {isNew ? t("new pod") : t("old pod")}
             </li>
           ))}

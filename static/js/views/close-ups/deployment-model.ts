@@ -4,7 +4,8 @@ import { quorumOf } from "../../core/quorum.ts";
 import type { PodRow, Tables, WorkloadRow } from "../../core/rows.ts";
 import { many, number, t } from "../../words.js";
 import type { KeyedPod } from "../figures/kit/view.ts";
-import { byAge, imageTag, isFinished } from "../stage/model/pods.ts";
+import { latestDecision } from "../stage/model/deployment-history.ts";
+import { byAge, imageTag, isFinished, isStarting } from "../stage/model/pods.ts";
 
 /** A building with more floors than this would be too small to read. */
 const FLOORS_MAX = 4;
@@ -69,6 +70,27 @@ export function censusOf(store: Tables, key: string, neighbors: string[] = []): 
   };
 }
 
+/** A difference that the controller has just closed. */
+export interface Gap {
+  had: number;
+  /** The keys of the pods that it created, if it had too few. */
+  made: string[];
+}
+
+/** Return the latest gap, as long as closing it is the whole story. */
+export function gapOf(store: Tables & { readAt: number }, { key, members, want, have, old }: Census): Gap | undefined {
+  const app = store.table("app")[key];
+  const decision = app && latestDecision(store, app, store.readAt);
+  if (!decision || old || have !== want || Number(decision.wanted) !== want) return undefined;
+  const counted = members.filter(({ isCounted }) => isCounted);
+  const isOnItsWay = (pod: Member) => isStarting(store, pod) || (!pod.node && !pod.unfit);
+  const [had, made] = [Number(decision.counted), counted.filter(({ name }) => decision.pods.includes(name))];
+  const isWhole = Math.max(0, want - had) === made.length && counted.length === want;
+  return isWhole && counted.every((pod) => pod.state === "ok" || isOnItsWay(pod))
+    ? { had, made: made.map((pod) => pod.key) }
+    : undefined;
+}
+
 export interface DeploymentClaim {
   key: keyof typeof SENTENCES;
   params: { name: string; want: number; have: number; n: number };
@@ -92,6 +114,18 @@ const SENTENCES = {
   rollout: () => t("The template changed, so new pods replace the old ones."),
   short: ({ n }: Params) => many("The Deployment is {n} pod short.", "The Deployment is {n} pods short.", n),
   surplus: ({ n }: Params) => many("The Deployment has {n} pod too many.", "The Deployment has {n} pods too many.", n),
+  made: ({ n }: Params) =>
+    many(
+      "The Deployment was {n} pod short, so it made one from its template.",
+      "The Deployment was {n} pods short, so it made them from its template.",
+      n,
+    ),
+  deleted: ({ n }: Params) =>
+    many(
+      "The Deployment had {n} pod too many, so it deleted one.",
+      "The Deployment had {n} pods too many, so it deleted them.",
+      n,
+    ),
   unready: ({ n }: Params) =>
     many("The count is right, but {n} pod isn’t ready.", "The count is right, but {n} pods aren’t ready.", n),
   empty: () => t("This Deployment wants no pods, so it has none."),
@@ -105,7 +139,7 @@ const SENTENCES = {
 
 export const sentenceOf = ({ key, params }: DeploymentClaim): string => SENTENCES[key](params);
 
-export function claimOf(census: Census, explains = true): DeploymentClaim {
+export function claimOf(census: Census, explains = true, gap?: Gap): DeploymentClaim {
   const { name, row, members, want, have, ready, old, lost, isWatched } = census;
   const claim = (key: DeploymentClaim["key"], n = 0): DeploymentClaim => ({ key, params: { name, want, have, n } });
   if (!row) return claim("absent");
@@ -116,6 +150,7 @@ export function claimOf(census: Census, explains = true): DeploymentClaim {
   if (old)
     return claim(members.some((pod) => pod.isCounted && !pod.isOld && pod.state === "bad") ? "stuck" : "rollout");
   if (have !== want) return claim(have < want ? "short" : "surplus", Math.abs(want - have));
+  if (gap) return claim(gap.had < want ? "made" : "deleted", Math.abs(want - gap.had));
   if (ready < want) return claim("unready", want - ready);
   // A pod can have stopped without the API knowing, and one that was edited by hand is no copy.
   const isCopy = ({ isCounted, runs, image }: Member) => !isCounted || (runs && image === row.images[0]);

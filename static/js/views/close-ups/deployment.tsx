@@ -14,9 +14,10 @@ import { imageTag, isStarting, shorten } from "../stage/model/pods.ts";
 import { DeploymentBoard } from "./deployment-board.tsx";
 import * as model from "./deployment-model.ts";
 import styles from "./deployment.module.css";
-import { Building, Floor, PodCube, Signpost } from "./kit/art.tsx";
+import { Building, Floor, Ground, PodCube, Signpost } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
+import { Office } from "./kit/office.tsx";
 import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
 import { subjectOf } from "./subjects.ts";
 
@@ -36,8 +37,11 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
   const key = subject ? subject.key.replace("/", "/Deployment/") : `default/Deployment/${name}`;
   const census = model.censusOf(store, key, neighbors);
   const { row, members } = census;
-  const openedWith = useMemo(() => row?.wanted ?? 0, [key, Boolean(row)]);
-  const claim = model.claimOf(census, explains);
+  const opened = useMemo(() => row, [key, Boolean(row)]);
+  const gap = subject && explains ? model.gapOf(store, census) : undefined;
+  const claim = model.claimOf(census, explains, gap);
+  // Versions only matter once there's more than one.
+  const hasPlates = !subject || hasDetails || census.old > 0 || String(row?.images) !== String(opened?.images);
   const storeys = model
     .storeysOf(namesOf(store).workers, members)
     .map(({ nodes, pods }) => ({ nodes, stacks: model.stacksOf(pods, FLOOR_PODS_MAX) }));
@@ -50,8 +54,10 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
   const stacks = storeys.flatMap((storey) => storey.stacks);
   const way = ([{ key: pod }]: model.Member[]) => [`${pod} lane`, pod];
   const roads: Road[] = stacks
-    .filter(([pod]) => pod.isCounted && isStarting(store, pod, explains))
-    .map((stack) => ({ stops: ["template", "alley", ...way(stack)], color: "var(--raft)", isClosed: true }));
+    .filter((stack) =>
+      stack.some((pod) => gap?.made.includes(pod.key) || (pod.isCounted && isStarting(store, pod, explains))),
+    )
+    .map(([pod]) => ({ stops: ["template", "alley", `${pod.key} back`], color: "var(--raft)", look: "order" }));
   if (service && rate?.rps) {
     const color = colorOf(store, service);
     const served = (stack: model.Member[]) => stack.reduce((sum, pod) => sum + (rate.pods?.[pod.key] ?? 0), 0);
@@ -71,7 +77,14 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
   }
 
   const stall = (stack: model.Member[]) => (
-    <Stall key={stack[0].key} stack={stack} census={census} showsSuffix={has("suffixes")} />
+    <Stall
+      key={stack[0].key}
+      stack={stack}
+      census={census}
+      showsSuffix={has("suffixes")}
+      hasPlate={hasPlates}
+      isMade={stack.some((pod) => gap?.made.includes(pod.key))}
+    />
   );
   return (
     <Frame
@@ -80,20 +93,22 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
       part="office"
       lever={
         row && (
-          <div class={styles.levers}>
-            <Lever label={t("Replicas")} choices={model.countChoices(row, openedWith)} />
+          <>
+            <Lever label={t("Replicas")} choices={model.countChoices(row, opened!.wanted)} />
             <Lever label={t("Image")} choices={model.imageChoices(row)} />
-          </div>
+          </>
         )
       }
     >
       <Roads class={styles.scene} roads={roads}>
+        <Ground />
         <div class={styles.street}>
           {service && (
             <Signpost
               object={["Service", service]}
               class={styles.sign}
               name={nameOf(service)}
+              isFaint
               style={{ "--app": colorOf(store, service) }}
             />
           )}
@@ -101,7 +116,7 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
         </div>
         {health.level && (subject || has("customers")) && (
           <Thing object={["Users", ""]} class={styles.outcome} level={health.level as "ok"}>
-            <span>{t("Customers")}</span> <b>{health.brief ?? health.text}</b>
+            {!subject && <span>{t("Customers")}</span>} <b>{health.brief ?? health.text}</b>
           </Thing>
         )}
         <Building class={styles.building}>
@@ -110,6 +125,8 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
               key={nodes[0]}
               class={styles.floor}
               names={nodes}
+              hasDoor
+              hasPlaque
               isOff={nodes.every((node) => store.table("machine")[node]?.power === "off")}
               office={nodes.length === 1 ? nodes[0] : many("{n} worker", "{n} workers", nodes.length)}
             >
@@ -117,14 +134,13 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
             </Floor>
           ))}
         </Building>
-        <Stop end="alley" class={styles.alley} />
-        <Thing names={["control-plane"]} class={styles.tower}>
-          <b data-term="control-plane">{t("Control plane")}</b>
+        <Office names={["control-plane"]} class={styles.tower}>
           <DeploymentBoard
             census={census}
+            gap={gap}
             color={appColor(store, { ns: key.split("/")[0], app: census.name, system: row?.system })}
             shows={{
-              controller: has("loop") || (Boolean(subject) && !hasDetails),
+              controller: has("loop"),
               replicaSets: has("replicasets") || hasDetails,
               rollout: has("rollout"),
               details: hasDetails,
@@ -136,19 +152,28 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
               {model.stacksOf(waiting, 1).map(stall)}
             </Thing>
           )}
-        </Thing>
+          <b data-term="control-plane">{t("Control plane")}</b>
+        </Office>
       </Roads>
     </Frame>
   );
 }
 
-/** A pod's counter has its version, which is gold like the template's while the two match. */
-function Stall(props: { stack: model.Member[]; census: model.Census; showsSuffix: boolean }): VNode {
+interface StallProps {
+  stack: model.Member[];
+  census: model.Census;
+  showsSuffix: boolean;
+  hasPlate: boolean;
+  /** It has just come from the template. */
+  isMade: boolean;
+}
+
+/** A pod's plate has its version, in the template's color while the two are the same. */
+function Stall({ stack, census, showsSuffix, hasPlate, isMade }: StallProps): VNode {
   const { store, actions } = useView();
-  const { stack, census, showsSuffix } = props;
   const [pod] = stack;
   const isOwn = pod.workload === census.key;
-  const isNew = showsSuffix && pod.isCounted && pod.created > store.table("settings").lab.opened;
+  const isNew = isMade || (showsSuffix && pod.isCounted && pod.created > store.table("settings").lab.opened);
   const version = shorten(imageTag(pod.image));
   const suffix = stack.length === 1 && nameSuffix(pod.name);
   const text = !isOwn ? shorten(pod.app) : (showsSuffix && suffix) || version;
@@ -157,14 +182,17 @@ function Stall(props: { stack: model.Member[]; census: model.Census; showsSuffix
       <PodCube
         pod={pod}
         count={stack.length}
+        hasLamp={isOwn && (pod.state === "ok" || isMade)}
         aria-label={actions?.actionName?.(pod.key, `${pod.app} ${text}`) ?? `${text}, ${describePod(pod, pod.state)}`}
-      >
-        <code data-match={(isOwn && !showsSuffix && !pod.isOld && pod.image === census.row?.images[0]) || undefined}>
+        isNew={isNew}
+      />
+      {(hasPlate || !isOwn) && (
+        <code data-current={(isOwn && !showsSuffix && !pod.isOld && pod.image === census.row?.images[0]) || undefined}>
           {text}
           {isOwn && store.hasDetails && !showsSuffix && suffix && <span> {suffix}</span>}
         </code>
-        {isNew && <u>{t("new")}</u>}
-      </PodCube>
+      )}
+      <Stop end={`${pod.key} back`} class={styles.back} />
       <Stop end={`${pod.key} lane`} class={styles.lane} />
     </div>
   );

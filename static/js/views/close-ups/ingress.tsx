@@ -1,6 +1,6 @@
 // The Ingress's close-up: the rules under the awning, the controller that follows them, and where each one leads.
 
-import { Fragment, type VNode } from "preact";
+import { type ComponentProps, Fragment, type VNode } from "preact";
 import { useState } from "preact/hooks";
 import { appColor } from "../../cluster/color.ts";
 import { wrappable } from "../../cluster/labels.tsx";
@@ -9,6 +9,7 @@ import { RATE_MIN, number, t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
 import { colorOf } from "../figures/kit/traffic.tsx";
 import { type FigureProps, isServing, nameOf, optionOf, useView } from "../figures/kit/view.ts";
+import { sum } from "../stage/model/scene.ts";
 import { Caller, useCall } from "./caller.tsx";
 import { byHost, Certificate, NginxConfig } from "./ingress-asides.tsx";
 import {
@@ -21,7 +22,7 @@ import {
   type Verdict,
 } from "./ingress-model.ts";
 import styles from "./ingress.module.css";
-import { Cube } from "./kit/art.tsx";
+import { Cube, Ground, Signpost, Trees } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
@@ -33,7 +34,8 @@ export const isCloseUp = true;
 
 const OPTIONS = ["plain", "ports", "nginx", "later", "tested"];
 const STRIPES = 9;
-const ENTRY = [STREET, "door"];
+/** With more pods than this, one cube stands for all of them. */
+const CUBES_MAX = { pods: 6, controllers: 2 };
 const VERDICTS: Partial<Record<Verdict, () => string>> = { shorter: () => t("shorter"), newer: () => t("newer") };
 
 const idOf = ({ ingress, host, path }: Rule): string => `${ingress} ${host}${path}`;
@@ -65,15 +67,24 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
   ) : (
     words.includes("nginx") && <NginxConfig rules={rules} />
   );
-  const shows = { ports: store.hasDetails || words.includes("ports"), work: !words.includes("plain") };
+  const shows = {
+    ports: store.hasDetails || words.includes("ports"),
+    rates: !words.includes("plain") && (store.hasDetails || !visit),
+  };
+  const hasController = !words.includes("plain") || door.isDown;
+  const color = winner && colorOf(store, winner.serviceKey);
   const called = rules.findIndex(({ serviceKey }) => serviceKey === call?.service);
   const roads: Road[] = [
-    ...rules.flatMap((rule, i) => roadsOf(rule, door, aside ? "" : `lane ${i}`, colorOf(store, rule.serviceKey))),
+    ...rules
+      .map((rule, i) => ({ rule, i }))
+      .toSorted((a, b) => Number(a.rule === winner) - Number(b.rule === winner))
+      .flatMap(({ rule, i }) => roadsOf(rule, i, door, colorOf(store, rule.serviceKey), !aside)),
     ...(call
       ? [{ stops: ["call", `lane ${called}`], color: colorOf(store, call.service), isClosed: call.hasFailed }]
       : []),
-    // Everyone shares the street, so it's drawn over the apps' colors.
-    { stops: ENTRY, color: "var(--line2)" },
+    { stops: [STREET, winner ? "customer" : "door"], color: "var(--line2)" },
+    // The crowd would walk through a customer who stands in the street.
+    ...(visit ? [] : [arrivalsAt(hasController ? "controller" : "door", rules, door)]),
   ];
   const lever = chosen && (
     <Lever
@@ -81,20 +92,21 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
       choices={["Prefix", "Exact"].map((type) => ({
         label: type,
         line: pathTypeCommand(store, chosen, type),
-        yaml: `- {path: ${chosen.path}, pathType: ${type}}`,
+        yaml: `pathType: ${type}`,
         isOn: chosen.path_type === type,
       }))}
     />
   );
-  const color = winner && colorOf(store, winner.serviceKey);
   return (
     <Frame {...claimOf(store, door, explains)} spoken={rules.map(speak).join(" ")} part="ingress" lever={lever}>
       <Roads roads={roads} class={styles.ingress}>
+        <Ground />
+        <Trees class={styles.trees} />
         <div class={styles.visitor}>
           {visit && <Visitor visit={visit} marked={winner && visit.url!.host + winner.path} color={color} />}
         </div>
         <div class={styles.entrance}>
-          {(shows.work || door.isDown) && <Controller door={door} />}
+          {hasController && <Controller door={door} />}
           <Stop end="door" />
         </div>
         <div
@@ -113,17 +125,23 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
           </Thing>
           {byHost(rules).map((ofHost) => (
             <Fragment key={ofHost[0].host}>
-              <Host rule={ofHost[0]} />
+              <Host rule={ofHost[0]} isMatch={ofHost.includes(winner!)} />
               {ofHost.map((rule) => (
                 <Fragment key={idOf(rule)}>
                   <RuleRow
                     rule={rule}
+                    index={rules.indexOf(rule)}
                     door={door}
                     shows={shows}
                     onSelect={subject && idOf(rule) !== idOf(chosen) ? () => choose(idOf(rule)) : undefined}
                   />
                   {!aside && (
-                    <Destination service={rule.serviceKey} index={rules.indexOf(rule)} hasPorts={shows.ports} />
+                    <Destination
+                      service={rule.serviceKey}
+                      index={rules.indexOf(rule)}
+                      hasPorts={shows.ports}
+                      isChosen={winner && rule === winner}
+                    />
                   )}
                 </Fragment>
               ))}
@@ -148,16 +166,36 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
   );
 }
 
-/** Without a `lane`, the rule's Service isn't drawn. */
-function roadsOf(rule: Rule, { isDown }: Door, lane: string, color: string): Road[] {
-  const stops = isDown || !lane ? ENTRY : [...ENTRY, lane];
-  const served = rule.rps - rule.errors;
+/** The winning rule's road is lit all the way from the customer. The others only have a crowd if it's failing. */
+function roadsOf(rule: Rule, index: number, { isDown, winner }: Door, color: string, hasLane: boolean): Road[] {
+  const look = winner ? (rule === winner ? "lit" : "faint") : undefined;
+  const road = { color, look, isClosed: isDown || rule.isIgnored } as const;
+  const stops = [`exit ${index}`, `front ${index}`];
+  const served = look === "faint" ? 0 : rule.rps - rule.errors;
   return [
-    ...(lane ? [{ stops: ["door", lane], color, isClosed: isDown || rule.isIgnored }] : []),
-    ...(served >= RATE_MIN ? [{ stops, color, rate: served }] : []),
-    ...(rule.errors >= RATE_MIN ? [{ stops, color, rate: rule.errors, fails: true }] : []),
+    { ...road, stops: [...(rule === winner ? ["customer"] : []), "door", `${hasLane ? "lane" : "rule"} ${index}`] },
+    ...(served >= RATE_MIN ? [{ ...road, stops, rate: served }] : []),
+    ...(rule.errors >= RATE_MIN && !isDown ? [{ ...road, stops, rate: rule.errors, fails: true }] : []),
   ];
 }
+
+const arrivalsAt = (stop: string, rules: Rule[], { isDown }: Door): Road => ({
+  stops: [STREET, stop],
+  color: "var(--line2)",
+  rate: sum(rules.map(({ rps }) => rps)),
+  fails: isDown,
+});
+
+/** Each pod is a cube, as long as they fit. */
+const Cubes = ({ count, max, ...cube }: ComponentProps<typeof Cube> & { count: number; max: number }): VNode => (
+  <>
+    {count > max ? (
+      <Cube {...cube} count={count} />
+    ) : (
+      Array.from({ length: Math.max(1, count) }, (_, i) => <Cube key={i} {...cube} />)
+    )}
+  </>
+);
 
 const speak = (rule: Rule): string =>
   t("{address}, {type}, leads to {service}: {traffic}.", {
@@ -176,19 +214,19 @@ const Awning = (): VNode => (
 );
 
 const Controller = ({ door: { controllers, isDown } }: { door: Door }): VNode => (
-  <Thing names={["controller"]} class={styles.controller} level={isDown && "bad"}>
-    <Cube status={isDown ? "gone" : "ok"} count={controllers} />
+  <Thing names={["controller"]} end="controller" class={styles.controller} level={isDown && "bad"}>
+    <Cubes status={isDown ? "gone" : "ok"} count={controllers} max={CUBES_MAX.controllers} />
     <span data-term="ingress-controller">
       {t("Ingress controller")} {isDown && <b>{t("stopped")}</b>}
     </span>
   </Thing>
 );
 
-function Host({ rule: { host, secret } }: { rule: Rule }): VNode {
+function Host({ rule: { host, secret }, isMatch }: { rule: Rule; isMatch: boolean }): VNode {
   const { explains } = useView();
   return (
     <p class={styles.host}>
-      <code>{wrappable(host || "*")}</code>{" "}
+      <code data-match={isMatch || undefined}>{wrappable(host || "*")}</code>{" "}
       {secret ? (
         <b data-level="ok">HTTPS</b>
       ) : (
@@ -200,21 +238,21 @@ function Host({ rule: { host, secret } }: { rule: Rule }): VNode {
 
 interface RuleProps {
   rule: Rule;
+  index: number;
   door: Door;
-  /** `work` is the controller, and the requests that it handles. */
-  shows: { ports: boolean; work: boolean };
+  shows: { ports: boolean; rates: boolean };
   /** Makes it the rule that the lever changes. Otherwise, selecting it opens its Ingress's card. */
   onSelect?(): void;
 }
 
 /** A Prefix is open at its end, for whole segments. An Exact path ends at a wall. */
-function RuleRow({ rule, door, shows, onSelect }: RuleProps): VNode {
+function RuleRow({ rule, index, door, shows, onSelect }: RuleProps): VNode {
   const { store, explains } = useView();
   const verdict = door.verdicts.get(rule);
   const hasTwin = door.rules.some((other) => other !== rule && other.host === rule.host && other.path === rule.path);
   const { level, text, brief } = healthOf(rule);
   const rest = rule.path.endsWith("/") || rule.path_type !== "Prefix" ? "…" : "/…";
-  const note = verdict && explains && VERDICTS[verdict]?.();
+  const note = verdict && explains && (store.hasDetails || verdict === "newer") && VERDICTS[verdict]?.();
   return (
     <Thing
       {...(onSelect ? { onSelect } : { object: ["Ingress", rule.ingress] })}
@@ -224,6 +262,7 @@ function RuleRow({ rule, door, shows, onSelect }: RuleProps): VNode {
       data-verdict={verdict}
       data-matched={verdict === "wins" || undefined}
     >
+      <Stop end={`rule ${index}`} class={styles.inlet} />
       <code class={styles.path} data-type={rule.path_type}>
         <b>{wrappable(rule.path)}</b>
         <i aria-hidden="true">{rule.path_type !== "Exact" && rest}</i>
@@ -241,7 +280,7 @@ function RuleRow({ rule, door, shows, onSelect }: RuleProps): VNode {
         {level === "bad" || level === "warn" ? (
           <b data-level={level}>{brief ?? text}</b>
         ) : (
-          shows.work && <span data-rate>{t("{n}/s", { n: number(rule.rps) })}</span>
+          shows.rates && <span data-rate>{t("{n}/s", { n: number(rule.rps) })}</span>
         )}
         {shows.ports && <code>:{rule.port}</code>}
         {verdict === "wins" && <i role="img" aria-label={t("match")} />}
@@ -250,36 +289,49 @@ function RuleRow({ rule, door, shows, onSelect }: RuleProps): VNode {
   );
 }
 
+interface DestinationProps {
+  service: string;
+  index?: number;
+  hasPorts: boolean;
+  /** Whether the customer goes here. It's undefined while no rule wins. */
+  isChosen?: boolean;
+}
+
 /** A Service's signpost and its pods, beside the road from a rule. */
-function Destination({ service, index, hasPorts }: { service: string; index?: number; hasPorts: boolean }): VNode {
+function Destination({ service, index, hasPorts, isChosen }: DestinationProps): VNode {
   const { store } = useView();
   const row = store.table("service")[service];
   const pods = podsBehind(store, service);
   const count = row ? countEndpoints(row) : pods.filter(isServing).length;
   const name = store.hasDetails && !service.startsWith("default/") ? service : nameOf(service);
   return (
-    <div class={styles.lane} style={{ "--app": colorOf(store, service) }}>
-      <Thing
+    <div
+      class={styles.lane}
+      style={{ "--app": colorOf(store, service), "--count": count > CUBES_MAX.pods ? 1 : count || 1 }}
+      data-chosen={isChosen}
+    >
+      <Stop end={`exit ${index}`} class={styles.exit} />
+      <Signpost
         {...(row ? { object: ["Service", service] } : { names: [`service/${nameOf(service)}`] })}
+        kind={isChosen ? t("Service") : undefined}
+        name={hasPorts && row ? `${name}:${row.ports.join(",")}` : name}
         class={styles.sign}
+        isFaint={row && isChosen === false}
         data-missing={!row || undefined}
-      >
-        <span>
-          <b>{wrappable(name)}</b>
-          {hasPorts && row && <code>:{row.ports.join(",")}</code>}
-        </span>
-        {!row && <Stop end={`lane ${index}`} />}
-      </Thing>
-      {row && <Stop end={`lane ${index}`} />}
+      />
+      <Stop end={`front ${index}`} class={styles.front} />
+      {!row && <Stop end={`lane ${index}`} class={styles.end} />}
       {(count > 0 || pods.length > 0) && (
-        <Cube
-          names={[`pod/${nameOf(service)}`]}
-          status={count ? "ok" : "unready"}
-          color={pods.length ? appColor(store, pods[0]) : colorOf(store, service)}
-          count={count}
-          label={t("Ready pods: {n}", { n: count })}
-        />
+        <Thing names={[`pod/${nameOf(service)}`]} class={styles.pods} label={t("Ready pods: {n}", { n: count })}>
+          <Cubes
+            status={count ? "ok" : "unready"}
+            color={pods.length ? appColor(store, pods[0]) : colorOf(store, service)}
+            count={count}
+            max={CUBES_MAX.pods}
+          />
+        </Thing>
       )}
+      {row && <Stop end={`lane ${index}`} class={styles.end} />}
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { between, many, span, t } from "../../words.js";
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { Thing } from "../figures/kit/parts.tsx";
 import { nameOf, useView } from "../figures/kit/view.ts";
+import { Crate, Plate } from "./kit/art.tsx";
 import { Stop } from "./kit/roads.tsx";
 import styles from "./open-cube.module.css";
 import { type Call, type Container, isDown, isShared, type OpenPod, type Volume } from "./pod-model.ts";
@@ -49,6 +50,7 @@ export function OpenCube({ open, parts, call, isCrowded }: Props & { isCrowded: 
       class={styles.stall}
       style={{ "--app": pod ? appColor(store, pod) : nameColor(app), "--containers": containers.length }}
       data-state={pod?.state ?? "pend"}
+      data-details={parts.details || undefined}
       data-crowded={(isCrowded && !shelf) || undefined}
     >
       {call?.from[0] === key && <CallNote call={call} />}
@@ -61,7 +63,7 @@ export function OpenCube({ open, parts, call, isCrowded }: Props & { isCrowded: 
           <span data-term="pod">{t("Pod")}</span> <b>{parts.details && pod ? pod.name : app}</b>{" "}
           {count > 1 && <b>×{count}</b>}
         </span>
-        <span class={styles.front}>
+        <span class={styles.front} data-end={`${key} front`}>
           <span class={styles.brow}>
             <svg viewBox="0 0 36 10" aria-hidden="true" data-mood={mood}>
               {mood === "awake" && <path data-whites d="M9 4.2v1.4M27 4.2v1.4" />}
@@ -75,13 +77,16 @@ export function OpenCube({ open, parts, call, isCrowded }: Props & { isCrowded: 
             {containers.map((container) => (
               <span key={container.name} class={styles.column}>
                 {shelf && (
-                  <span class={styles.mount} data-mounted={container.name in shelf.mounts || undefined}>
+                  <span
+                    class={styles.mount}
+                    data-end={container.name in shelf.mounts ? `${key} mount ${container.name}` : undefined}
+                  >
                     {parts.paths && container.name in shelf.mounts && (
                       <code data-mount>{shelf.mounts[container.name]}</code>
                     )}
                   </span>
                 )}
-                <Crate open={open} parts={parts} call={call} container={container} volumes={others} />
+                <ContainerBox open={open} parts={parts} call={call} container={container} volumes={others} />
               </span>
             ))}
             <Stop end={`${key} fork`} class={styles.fork} />
@@ -104,7 +109,13 @@ export function OpenCube({ open, parts, call, isCrowded }: Props & { isCrowded: 
   );
 }
 
-function Crate({ open, parts, call, container, volumes }: Props & { container: Container; volumes: Volume[] }): VNode {
+function ContainerBox({
+  open,
+  parts,
+  call,
+  container,
+  volumes,
+}: Props & { container: Container; volumes: Volume[] }): VNode {
   const { actions } = useView();
   const { key, app, pod } = open;
   const { name, image, ports, cpu, started, restarts } = container;
@@ -113,16 +124,16 @@ function Crate({ open, parts, call, container, volumes }: Props & { container: C
   const program = nameOf(image).split(/[:@]/)[0] || name;
   const down = isDown(open, container);
   return (
-    <Thing
+    <Crate
       names={[`container/${name}`]}
       end={`${key} container ${name}`}
       class={styles.crate}
-      style={{ "--paint": program === app ? "var(--app)" : nameColor(program) }}
-      data-crate={down ? "down" : started === null ? "idle" : "running"}
+      color={program === app ? "var(--app)" : nameColor(program)}
+      state={down ? "down" : started === null ? "idle" : "running"}
       data-answered={(call?.to?.[0] === key && call.to[1] === name) || undefined}
       {...movable?.props}
     >
-      <span class={styles.label}>
+      <Plate class={styles.label}>
         <span>
           <span data-term="container" data-kind-name>
             {t("Container")}
@@ -131,7 +142,7 @@ function Crate({ open, parts, call, container, volumes }: Props & { container: C
         </span>
         {parts.images && image && (
           <span data-term="image">
-            {parts.isLarge && t("Image")} <code>{parts.details ? image : nameOf(image)}</code>
+            {parts.isLarge && !parts.details && t("Image")} <code>{parts.details ? image : nameOf(image)}</code>
           </span>
         )}
         {down && <em data-level="bad">{t("Not running")}</em>}
@@ -149,14 +160,14 @@ function Crate({ open, parts, call, container, volumes }: Props & { container: C
                 </code>
               ),
           )}
-      </span>
+      </Plate>
       {movable?.buttons}
       {parts.ports && ports.length > 0 && (
         <code class={styles.port} title={t("Port {port}", { port: ports.join(", ") })}>
           {ports.map((port) => `:${port}`).join(" ")}
         </code>
       )}
-    </Thing>
+    </Crate>
   );
 }
 
@@ -170,6 +181,7 @@ function Shelf({ pod, volume, more, parts }: { pod: string; volume: Volume; more
   const folder = store.table("volumes")[`Pod/${pod}`]?.empty_dirs?.find(({ name }) => name === volume.name);
   return (
     <Thing names={["volumes"]} class={styles.shelf}>
+      <Stop end={`${pod} volume`} class={styles.socket} />
       <span data-term="volume">{t("Volume")}</span> <b>{volume.name}</b> {parts.details && <code>{volume.type}</code>}
       {parts.paths && Boolean(folder?.files) && (
         <code data-file>

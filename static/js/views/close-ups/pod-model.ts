@@ -180,8 +180,10 @@ export function servingContainer(store: Tables, { pod, containers }: OpenPod): C
   return listening.find(({ ports }) => ports.some((port) => targets.includes(port))) ?? listening[0] ?? containers[0];
 }
 
+type Choice = { label: string; line: string; yaml: string; isOn: boolean };
+
 /** Return the commands that take a log collector out of a workload's template and put it in. A bare pod's containers can't change. */
-export function helperChoices(store: Tables, workload: string): { label: string; line: string; isOn: boolean }[] {
+export function helperChoices(store: Tables, workload: string): Choice[] {
   const row = store.table("workload")[workload];
   if (!row?.containers?.length || row.system || !PATCHABLE.includes(row.kind)) return [];
   const [app] = row.containers;
@@ -192,11 +194,13 @@ export function helperChoices(store: Tables, workload: string): { label: string;
   const patch = (spec: object) =>
     `kubectl patch ${row.kind.toLowerCase()} ${row.name}${row.ns === "default" ? "" : ` -n ${row.ns}`} -p '${JSON.stringify({ spec: { template: { spec } } })}'`;
   const own = row.containers.length - Number(hasHelper);
+  const yamlOf = (names: string[]) => `containers: [${names.map((name) => `{name: ${name}}`).join(", ")}]`;
   const gone = { $patch: "delete" };
   return [
     {
       label: String(own),
       isOn: !hasHelper,
+      yaml: yamlOf(row.containers.slice(0, own)),
       line: patch({
         containers: [
           { name: app, volumeMounts: [{ mountPath: mount.mountPath, ...gone }] },
@@ -208,6 +212,7 @@ export function helperChoices(store: Tables, workload: string): { label: string;
     {
       label: String(own + 1),
       isOn: hasHelper,
+      yaml: yamlOf([...row.containers.slice(0, own), HELPER.name]),
       line: patch({
         containers: [
           ...row.containers.slice(0, own).map((name, i) => (i ? { name } : { name, volumeMounts: [mount] })),

@@ -11,8 +11,7 @@ import { Glyph } from "../figures/kit/glyph.tsx";
 import { Thing } from "../figures/kit/parts.tsx";
 import { colorOf, rateAt } from "../figures/kit/traffic.tsx";
 import { type FigureProps, type KeyedPod, nameOf, podsOf, useView } from "../figures/kit/view.ts";
-import { Tree } from "../stage/scenery.tsx";
-import { Building, Cube, Signpost } from "./kit/art.tsx";
+import { Building, Cube, Ground, Signpost } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
@@ -25,7 +24,6 @@ export const topics = ["counters", "inside", "volumes"];
 export const isCloseUp = true;
 
 const OPTIONS = ["calls", "images", "lever", "outside", "raffle-tickets", "requests", "small", "uptime", "volumes"];
-const NEIGHBORS_MAX = 2;
 
 /** Return the pod that was opened, or whichever has taken its place since, and the one before that. */
 function useFollowed(store: Tables, key?: string): { pod?: KeyedPod; former?: KeyedPod; workload?: string } {
@@ -54,8 +52,7 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
   const parts: Parts = {
     isLarge: isAlone,
     details: hasDetails,
-    images:
-      hasDetails || has("images") || (isAlone && (Boolean(subject) || !has("volumes", "uptime", "requests", "calls"))),
+    images: hasDetails || has("images") || (isAlone && !subject && !has("volumes", "uptime", "requests", "calls")),
     ports: hasDetails || has("calls", "outside"),
     volumes: Boolean(subject) || has("volumes"),
     paths: hasDetails || has("volumes"),
@@ -68,7 +65,7 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
   const isShown = sent?.sender ? has("calls") && store.table("pod")[sent.sender]?.app === apps[0] : has("outside");
   const call =
     isShown && sent && (!sent.receiver || store.table("pod")[sent.receiver]) ? model.callOf(sent, pods) : undefined;
-  const service = isAlone ? pods[0].pod?.services[0] : undefined;
+  const service = isAlone ? (pods[0].pod?.services[0] ?? former?.services[0]) : undefined;
   const rate = service ? (rateAt(store, service).pods?.[pods[0].key] ?? 0) : 0;
   const claim = model.claimOf(pods, { explains, showsVolumes: parts.volumes });
   const nodeOf = (each: model.OpenPod) => (each.nodes.length > 1 ? each.key : (each.nodes[0] ?? ""));
@@ -76,12 +73,16 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
   const choices = model.helperChoices(store, workload ?? pods[0]?.pod?.workload ?? "");
 
   const roads = pods.flatMap((each) => wiresOf(each, rate ? model.servingContainer(store, each)?.name : "", store));
+  if (parts.volumes) roads.push(...pods.flatMap(pipesOf));
   if (service) {
     const road = { color: colorOf(store, service), isClosed: !rate && !pods[0].pod?.ready };
     const lane = `${pods[0].key} lane`;
-    roads.push({ ...road, stops: [STREET, lane], rate }, { ...road, stops: [STREET, lane, `${pods[0].key} ip`] });
+    roads.push(
+      { ...road, stops: [STREET, lane, `${pods[0].key} front`], rate },
+      { ...road, stops: [STREET, lane, `${pods[0].key} ip`] },
+    );
   }
-  const neighbors = subject && pod ? podsOf(store).filter(({ key, node }) => node === pod.node && key !== pod.key) : [];
+  const neighbor = pod && podsOf(store).find(({ app, node }) => node === pod.node && app !== pod.app);
   return (
     <Frame
       claim={model.sentenceOf(claim)}
@@ -90,12 +91,10 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
       lever={<Lever label={t("Containers")} choices={choices} />}
     >
       <Roads class={styles.scene} roads={[...roads, ...(call ? callRoads(call) : [])]}>
+        <Ground />
         {service && (
           <div class={styles.street}>
-            <span class={styles.trees}>
-              <Tree />
-              <Tree />
-            </span>
+            {former?.ip && <FormerPod pod={former} />}
             <Signpost
               object={["Service", service]}
               class={styles.sign}
@@ -120,6 +119,7 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
             class={styles.room}
             style={{ "--weight": guests.reduce((sum, { containers }) => sum + containers.length + 0.5, 0) }}
             data-alone={isAlone || undefined}
+            data-full={hasDetails || guests[0].containers.length > 2 || undefined}
             data-door={Boolean(service) || undefined}
             data-outdoors={!node || undefined}
             data-off={store.table("machine")[node]?.power === "off" || undefined}
@@ -129,17 +129,12 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
                 {guests[0].nodes.length > 1 ? many("{n} worker", "{n} workers", guests[0].nodes.length) : node}
               </Thing>
             )}
-            {former?.ip && <FormerPod pod={former} />}
             {guests.map((each) => (
               <OpenCube key={each.key} open={each} parts={parts} call={call} isCrowded={pods.length > 2} />
             ))}
-            {node &&
-              guests[0].containers.length === 1 &&
-              neighbors
-                .slice(0, NEIGHBORS_MAX)
-                .map((each) => (
-                  <Cube key={each.key} class={styles.neighbor} status={each.state} color={appColor(store, each)} />
-                ))}
+            {node && neighbor && !hasDetails && (
+              <Cube class={styles.neighbor} status={neighbor.state} color={appColor(store, neighbor)} />
+            )}
           </Building>
         ))}
       </Roads>
@@ -157,6 +152,10 @@ function wiresOf({ key, pod, containers }: model.OpenPod, serving: string | unde
       isClosed: !pod?.ip,
     }));
 }
+
+/** A pipe leads from each container that mounts the volume. */
+const pipesOf = ({ key, containers }: model.OpenPod): Road[] =>
+  containers.map(({ name }) => ({ stops: [`${key} mount ${name}`, `${key} volume`], color: "var(--sweat)" }));
 
 function callRoads({ from: [sender, container], to, isLocal, failure }: model.Call): Road[] {
   const color = failure ? "var(--bad)" : "var(--happy)";

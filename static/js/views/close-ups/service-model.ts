@@ -4,8 +4,10 @@ import type { PodRow, ServiceRow, Tables } from "../../core/rows.ts";
 import { many, t } from "../../words.js";
 import { isServing, type KeyedPod, type Level, nameOf, podsOf } from "../figures/kit/view.ts";
 
-/** With more pods than this, those that look alike on a floor share a cube. */
+/** With more pods than this, those that look alike on a floor share a tag. The selected pods are the last to. */
 const SINGLE_PODS_MAX = 6;
+/** More pods than this share a cube too. */
+const CUBES_MAX = 3;
 /** The pods of more workers than this share one floor. */
 const FLOORS_MAX = 5;
 
@@ -14,11 +16,14 @@ export type Claim = { claim: string; level?: Level };
 /** A pod that's "unready" has the right labels, but isn't an endpoint. */
 export type Verdict = "endpoint" | "unready" | "other";
 
-/** Pods that are drawn as one. */
+/** Pods that stand together, under one tag. */
 export interface Group {
   pods: KeyedPod[];
   verdict: Verdict;
 }
+
+export const cubesOf = ({ pods }: Group): { pod: KeyedPod; count: number }[] =>
+  pods.length > CUBES_MAX ? [{ pod: pods[0], count: pods.length }] : pods.map((pod) => ({ pod, count: 1 }));
 
 export const labelsText = (labels: Labels): string =>
   Object.entries(labels)
@@ -58,13 +63,14 @@ export function floorsOf(store: Tables, key: string, pods: KeyedPod[], always: s
   const nodes = [...new Set([...always, ...pods.map(({ node }) => node)])].sort(
     (a, b) => Number(!a) - Number(!b) || a.localeCompare(b, "en", { numeric: true }),
   );
+  const selected = pods.filter((pod) => verdictOf(service, pod) !== "other");
   const rank = ({ pods: [pod] }: Group) => Number(!isNamedAfter(pod, key));
   return (nodes.length > FLOORS_MAX ? [nodes] : nodes.map((node) => [node])).map((names) => {
     const groups = new Map<string, Group>();
     for (const pod of pods.filter(({ node }) => names.includes(node))) {
       const verdict = verdictOf(service, pod);
-      const look =
-        pods.length > SINGLE_PODS_MAX ? [pod.app, labelsText(pod.labels), pod.state, verdict].join() : pod.key;
+      const isSingle = (verdict === "other" ? pods : selected).length <= SINGLE_PODS_MAX;
+      const look = isSingle ? pod.key : [pod.app, labelsText(pod.labels), pod.state, verdict].join();
       groups.set(look, { verdict, pods: [...(groups.get(look)?.pods ?? []), pod] });
     }
     return { names, groups: [...groups.values()].sort((a, b) => rank(a) - rank(b)) };
@@ -79,12 +85,33 @@ export function otherSelector(store: Tables, key: string, selector: Labels): Lab
   return { app: [name, "web"].find((app) => apps.includes(app)) ?? apps[0] ?? "other" };
 }
 
+/** The latest endpoint that was deleted, and the pod that has taken its place. */
+export interface Turnover {
+  endpoints: KeyedPod[];
+  former?: KeyedPod;
+  /** The endpoints' keys when `former` was still among them. */
+  known?: string[];
+  successor?: KeyedPod;
+}
+
+export function followTurnover(store: Tables, key: string, last: Turnover = { endpoints: [] }): Turnover {
+  const service = store.table("service")[key];
+  const isDeleted = (pod: KeyedPod) => store.table("pod")[pod.key]?.deleting !== null;
+  const endpoints = podsBehind(store, key).filter((pod) => verdictOf(service, pod) === "endpoint" && !isDeleted(pod));
+  const deleted = last.endpoints.find(isDeleted);
+  const { former, known } = deleted ? { former: deleted, known: last.endpoints.map((pod) => pod.key) } : last;
+  const successor = endpoints.find(
+    (pod) => pod.workload === former?.workload && pod.ip !== former.ip && !known!.includes(pod.key),
+  );
+  return { endpoints, former, known, successor };
+}
+
 /** A named port, or a pod that isn't listening yet, can't be compared. */
 export const missesPort = ({ target_ports: [target] }: ServiceRow, pod: PodRow): boolean =>
   typeof target === "number" && pod.ports.length > 0 && !pod.ports.includes(target);
 
 /** While `explains` is false, the claim only says where requests go. */
-export function claimOf(store: Tables, key: string, explains: boolean): Claim {
+export function claimOf(store: Tables, key: string, explains: boolean, turnover?: Turnover): Claim {
   const [service, name] = [store.table("service")[key], nameOf(key)];
   if (!service) return { claim: t("There’s no Service named {name}.", { name }) };
   const [n, selector] = [countEndpoints(service), labelsText(service.selector)];
@@ -111,7 +138,9 @@ export function claimOf(store: Tables, key: string, explains: boolean): Claim {
       level: "bad",
     };
   }
-  const skipped = matching.length - reached.length;
+  const skipped = matching.filter((pod) => !reached.includes(pod) && pod.key !== turnover?.former?.key).length;
+  if (turnover?.successor && !skipped)
+    return { claim: t("The new pod has a new IP, but the name {name} still leads to it.", { name }) };
   const claim = skipped
     ? many(
         "{n} pod has the right label but isn’t ready, so it gets no requests.",

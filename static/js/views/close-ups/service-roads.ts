@@ -6,7 +6,7 @@ import { RATE_MIN } from "../../words.js";
 import type { Rate } from "../figures/kit/traffic.tsx";
 import { sum } from "../stage/model/scene.ts";
 import { type Road, STREET } from "./kit/roads.tsx";
-import { type Group, missesPort } from "./service-model.ts";
+import { cubesOf, type Group, missesPort } from "./service-model.ts";
 import type { Visit } from "./visitor.tsx";
 
 /** Stands for the endpoints of a lab that's too large to list them. */
@@ -26,11 +26,8 @@ export function roadsFromInside(
   const ends = [
     ...groups
       .filter(({ verdict }) => verdict === "endpoint")
-      .map(({ pods: [pod], pods }) => ({
-        key: pod.key,
-        count: pods.length,
-        isBroken: !pod.runs || missesPort(row!, pod),
-      })),
+      .flatMap(cubesOf)
+      .map(({ pod, count }) => ({ key: pod.key, count, isBroken: !pod.runs || missesPort(row!, pod) })),
     ...(unlisted > 0 ? [{ key: UNLISTED, count: unlisted, isBroken: false }] : []),
   ];
   const { rps = 0, errors = 0 } = rate ?? {};
@@ -63,13 +60,16 @@ export function roadsFromOutside(
   const workers = inventory(store).workers.map((name) => ({ name, ...store.table("machine")[name] }));
   const host = visit?.url?.hostname;
   const isBalanced = Boolean(host) && host === row?.external_ip;
-  const responder = groups.find(({ pods }) => pods.some(({ key }) => key === visit?.page?.responder?.key));
+  const isResponder = ({ key }: { key: string }) => key === visit?.page?.responder?.key;
+  const group = groups.find(({ pods }) => pods.some(isResponder));
+  const cubes = group ? cubesOf(group).map(({ pod }) => pod) : [];
+  const responder = cubes.find(isResponder) ?? cubes[0];
   return [
     { stops: ENTRY, color, isClosed: !responder },
     ...workers.flatMap(({ name, address, power }): Road[] => {
       const isUsed = address === host || (isBalanced && power === "on");
       const door = ["fork", `door ${name}`];
-      if (isUsed && responder) return [{ stops: [...door, ...wayTo(responder.pods[0].key)], color }];
+      if (isUsed && responder) return [{ stops: [...door, ...wayTo(responder.key)], color }];
       return isUsed || (row?.node_ports.length && power === "on") ? [{ stops: door, color, isClosed: true }] : [];
     }),
   ];

@@ -1,20 +1,19 @@
 // A Service's close-up: one name and address, a selector, and the pods whose labels match it.
 
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { nameColor } from "../../cluster/color.ts";
 import { namesOf as inventory } from "../../cluster/inventory.ts";
 import { wrappable } from "../../cluster/labels.tsx";
-import { nameSuffix, statusWord } from "../../cluster/status.ts";
 import type { ServiceRow } from "../../core/rows.ts";
 import { healthOf } from "../../state/demand.js";
-import { RATE_MIN, many, t } from "../../words.js";
-import type { SentRequest } from "../figures/browser-tab.ts";
+import { many, t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
-import { colorOf, type Rate, rateAt } from "../figures/kit/traffic.tsx";
+import { colorOf, rateAt } from "../figures/kit/traffic.tsx";
 import { type FigureProps, type Level, nameOf, optionOf, useView } from "../figures/kit/view.ts";
+import { Awning } from "../stage/scenery.tsx";
 import { Caller, useCall } from "./caller.tsx";
-import { Board, Building, Cube, Floor, PodCube, Signpost, Tag } from "./kit/art.tsx";
+import { Board, Building, Floor, Ground, Signpost } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { Roads, Stop } from "./kit/roads.tsx";
@@ -23,15 +22,15 @@ import {
   claimOf,
   countEndpoints,
   floorsOf,
+  followTurnover,
   type Group,
-  isNamedAfter,
-  type Labels,
   labelsText,
-  missesPort,
   otherSelector,
   podsBehind,
+  type Turnover,
 } from "./service-model.ts";
-import { roadsFromInside, roadsFromOutside, UNLISTED } from "./service-roads.ts";
+import { FormerPod, type Part, Pods, Tags, UnlistedPods } from "./service-pods.tsx";
+import { roadsFromInside, roadsFromOutside } from "./service-roads.ts";
 import styles from "./service.module.css";
 import { subjectOf } from "./subjects.ts";
 import { useVisit, Visitor } from "./visitor.tsx";
@@ -41,7 +40,15 @@ export const isCloseUp = true;
 /** A longer name is written in ordinary letters. */
 const LARGE_NAME_LENGTH_MAX = 12;
 
-type Part = "labels" | "ports" | "addresses" | "nodes" | "replies" | "outside" | "deployment";
+/** Another selector has other pods, so it starts over. */
+function useTurnover(key: string): Turnover {
+  const { store } = useView();
+  const memory = useMemo<{ last?: Turnover }>(
+    () => ({}),
+    [key, labelsText(store.table("service")[key]?.selector ?? {})],
+  );
+  return (memory.last = followTurnover(store, key, memory.last));
+}
 
 export default function ServiceCloseUp({ words }: FigureProps): VNode {
   const { store, explains, hasLevers } = useView();
@@ -63,7 +70,11 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
       labelsText(a).localeCompare(labelsText(b)),
     );
   }, [key, Boolean(row)]);
-  const floors = floorsOf(store, key, podsBehind(store, key, selectors), isOutside ? inventory(store).workers : []);
+  const followed = useTurnover(key);
+  const turnover = subject && explains ? followed : undefined;
+  const former = turnover?.former;
+  const pods = podsBehind(store, key, selectors).filter((pod) => pod.key !== former?.key);
+  const floors = floorsOf(store, key, pods, isOutside ? inventory(store).workers : former ? [former.node] : []);
   const groups = floors.flatMap((floor) => floor.groups);
   const reached = groups.filter(({ verdict }) => verdict === "endpoint").flatMap(({ pods }) => pods);
   const unlisted = row?.listed === undefined ? 0 : countEndpoints(row) - reached.length;
@@ -81,18 +92,30 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
       line: `kubectl set selector service ${nameOf(key)} ${label}${namespace}`,
       isOn: Boolean(row) && label === labelsText(row.selector),
     }));
+  // Its replacement has to come from somewhere, and the old pod needs room on its floor.
+  const spare = floors
+    .toSorted((a, b) => a.groups.length - b.groups.length)
+    .flatMap((floor) => floor.groups.flatMap((group) => group.pods))
+    .find((pod) => subject && pod.workload && reached.includes(pod));
+  const deletion = spare ? [{ label: t("Delete one"), line: `kubectl delete pod ${spare.name}${namespace}` }] : [];
   const workload = shows.has("deployment") && store.table("workload")[key.replace("/", "/Deployment/")];
   const health = healthOf(rate);
   return (
     <Frame
-      {...(row && isOutside ? claimFromOutside(row) : claimOf(store, key, explains))}
+      {...(row && isOutside ? claimFromOutside(row) : claimOf(store, key, explains, turnover))}
       spoken={groups.map(speak).join(" ")}
       part="service"
-      lever={<Lever label={t("Selector")} choices={choices} />}
+      lever={
+        <>
+          <Lever label={t("Selector")} choices={choices} />
+          <Lever label={t("Pods")} choices={deletion} isMomentary />
+        </>
+      }
     >
       <Roads roads={roads} class={styles.service}>
+        <Ground />
         <div class={styles.source}>
-          {call ? <Caller call={call} /> : visit && <Visitor visit={visit} color={color} />}
+          {call ? <Caller call={call} /> : visit ? <Visitor visit={visit} color={color} /> : <Awning />}
         </div>
         <Sign service={key} color={color} shows={shows} />
         <Stop end="fork" class={styles.fork} />
@@ -124,7 +147,8 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
         >
           {floors.map(({ names, groups }) => (
             <Worker key={names[0]} names={names} port={isOutside ? (row?.node_ports[0] ?? 0) : undefined}>
-              {groups.map((group) => (
+              {former && names.includes(former.node) && <FormerPod pod={former} />}
+              {groups.map((group, i) => (
                 <Pods
                   key={group.pods[0].key}
                   group={group}
@@ -132,21 +156,15 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
                   shows={shows}
                   rate={rate}
                   isInLesson={!subject}
+                  isNew={group.pods[0].key === turnover?.successor?.key}
+                  isRepeated={looksLike(group, groups[i + 1])}
                 />
               ))}
             </Worker>
           ))}
           {unlisted > 0 ? (
-            <Floor>
-              <div class={styles.pods}>
-                <span>
-                  <Cube end={UNLISTED} color={color} count={unlisted} />
-                  <Stop end={`below ${UNLISTED}`} />
-                </span>
-                <div>
-                  <Tags labels={row.selector} selector={row.selector} />
-                </div>
-              </div>
+            <Floor hasDoor>
+              <UnlistedPods count={unlisted} color={color} selector={row.selector} />
             </Floor>
           ) : (
             !floors.length && <Floor>{t("No pods")}</Floor>
@@ -156,6 +174,9 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
     </Frame>
   );
 }
+
+const looksLike = (a: Group, b?: Group): boolean =>
+  a.verdict === b?.verdict && labelsText(a.pods[0].labels) === labelsText(b.pods[0].labels);
 
 function speak({ pods, pods: [pod], verdict }: Group): string {
   const facts = { name: pods.map(({ name }) => name).join(", "), labels: labelsText(pod.labels) };
@@ -203,18 +224,8 @@ function Sign({ service, color, shows }: { service: string; color: string; shows
   );
 }
 
-const Tags = ({ labels, selector }: { labels: Labels; selector: Labels }): VNode => (
-  <>
-    {Object.entries(labels).map(([key, value]) => (
-      <Tag key={key} isMatch={selector[key] === value}>
-        {key}={value}
-      </Tag>
-    ))}
-  </>
-);
-
 /** `port` is its node port, or 0 if it has none. Without it, the floor has no door to the street. */
-function Worker({ names, port, children }: { names: string[]; port?: number; children: VNode[] }): VNode {
+function Worker({ names, port, children }: { names: string[]; port?: number; children: ComponentChildren }): VNode {
   const { store } = useView();
   const [name] = names;
   const machine = names.length === 1 ? store.table("machine")[name] : undefined;
@@ -224,6 +235,8 @@ function Worker({ names, port, children }: { names: string[]; port?: number; chi
     <Floor
       names={names}
       isOff={isOff}
+      hasDoor
+      hasPlaque
       office={
         <>
           {title} {port !== undefined && <code>{machine?.address}</code>}
@@ -238,61 +251,5 @@ function Worker({ names, port, children }: { names: string[]; port?: number; chi
       )}
       {children}
     </Floor>
-  );
-}
-
-interface PodsProps {
-  group: Group;
-  service: string;
-  shows: Set<Part>;
-  rate: Rate;
-  isInLesson: boolean;
-}
-
-function Pods({ group: { pods, verdict }, service, shows, rate, isInLesson }: PodsProps): VNode {
-  const { store, explains } = useView();
-  const row: ServiceRow | undefined = store.table("service")[service];
-  const [[pod], selector] = [pods, row?.selector ?? {}];
-  const compared = Object.entries(pod.labels).filter(
-    ([key]) => shows.has("labels") || key in selector || key === "app",
-  );
-  const receivers = (shows.has("replies") && (store.sentRequest as SentRequest | null)?.receivers) || [];
-  const isHere = (receiver: string) => pods.some(({ key }) => key === receiver);
-  const isReached = verdict === "endpoint";
-  const problem =
-    pod.state === "ok"
-      ? isReached && explains && missesPort(row, pod) && t("wrong port")
-      : statusWord(verdict === "unready" && pod.state === "start" ? "unready" : pod.state);
-  const load = !isReached
-    ? "idle"
-    : rate.failed?.overloaded
-      ? "overloaded"
-      : rate.slow >= RATE_MIN
-        ? "busy"
-        : "serving";
-  const color = nameColor(isNamedAfter(pod, service) ? nameOf(service) : pod.app);
-  return (
-    <div class={styles.pods} data-verdict={verdict} data-neighbor={!isNamedAfter(pod, service) || undefined}>
-      <span>
-        <PodCube pod={pod} count={pods.length} load={load} {...(isInLesson && { color })} />
-        <Stop end={`below ${pod.key}`} />
-      </span>
-      <div>
-        {!shows.has("outside") && <Tags labels={Object.fromEntries(compared)} selector={selector} />}
-        {pods.length === 1 && (store.hasDetails || shows.has("replies")) && (
-          <code>{nameSuffix(pod.name, pod.app)}</code>
-        )}
-        <code>
-          {pods.length === 1 && shows.has("addresses") && pod.ip}
-          {shows.has("ports") && pod.ports.length > 0 && `:${pod.ports.join(",")}`}
-        </code>
-        {problem && <b data-level={pod.state === "bad" || isReached ? "bad" : "warn"}>{problem}</b>}
-        {receivers.some(isHere) && (
-          <span class={styles.replies} role="group" aria-label={t("Request number")} data-replies>
-            {receivers.map((receiver, i) => isHere(receiver) && <b key={i}>{i + 1}</b>)}
-          </span>
-        )}
-      </div>
-    </div>
   );
 }

@@ -10,6 +10,7 @@ import { isAwaited, type Page, parseUrl, titleOf, useTab } from "../figures/brow
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { Thing } from "../figures/kit/parts.tsx";
 import { type Level, nameOf, useView } from "../figures/kit/view.ts";
+import { subjectOf } from "./subjects.ts";
 import styles from "./visitor.module.css";
 
 export interface Outcome {
@@ -44,19 +45,20 @@ export function useVisit(wanted: string | undefined, words: string[]): Visit | n
   const outcome: Outcome = isWaiting
     ? { text: t("Not opened yet"), level: "" }
     : tab
-      ? describePage(store, page)
+      ? describePage(store, page, !subjectOf(words))
       : describeRoute(store, address);
   return { address, url: isWaiting ? null : parseUrl(address), page, outcome, tab, isStale };
 }
 
-function describePage(store: Tables, page: Page | null): Outcome {
+/** A page's title says which app responded. */
+function describePage(store: Tables, page: Page | null, hasTitle: boolean): Outcome {
   if (!page) return { text: "…", level: "" };
   if (page.certificate) return { text: t("Not secure"), level: "warn" };
   const { code, phrase, trouble } = page.result!;
   if (!code) return { text: CONNECTION_ERRORS[trouble]?.() ?? t("This page isn’t working"), level: "bad" };
   return isFailure(page)
     ? { text: `${code} ${phrase}`, level: "bad" }
-    : { text: `${code} ${titleOf(store, page) || phrase}`, level: "ok" };
+    : { text: `${code} ${(hasTitle && titleOf(store, page)) || phrase}`, level: "ok" };
 }
 
 /** A recording can't load a page, but its tables say how the customers' requests were doing. */
@@ -88,7 +90,11 @@ export function Visitor({ visit, marked = "", color }: { visit: Visit; marked?: 
       names={["browser"]}
       outcome={outcome}
       isBusy={Boolean(tab && (tab.isLoading || isStale))}
-      figure={<Customer isUpset={outcome.level === "bad" || outcome.level === "warn"} color={color} />}
+      figure={
+        <span class={styles.customer} data-end="customer">
+          <Customer isUpset={outcome.level === "bad" || outcome.level === "warn"} color={color} />
+        </span>
+      }
     >
       <form class={styles.address} onSubmit={onSubmit} data-address>
         {outcome.level === "ok" && address.startsWith("https:") && (
@@ -140,7 +146,7 @@ export const Speaker = ({ names, end, figure, outcome, isBusy, children }: Speak
 );
 
 const Customer = ({ isUpset, color = "var(--app-system)" }: { isUpset: boolean; color?: string }): VNode => (
-  <svg class={styles.customer} viewBox="0 0 42 52" aria-hidden="true">
+  <svg viewBox="0 0 42 52" aria-hidden="true">
     <path d="m15 41-4 9h4M21 41l3 9h4" stroke-width="3" />
     <path d="m10.5 41 1.5-13a6 5 0 0 1 12 0l1.5 13z" fill={color} />
     <circle cx="18" cy="13" r="10.5" fill="var(--skin)" />

@@ -4,6 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { classes } from "../../../cluster/box.tsx";
 import { appColor } from "../../../cluster/color.ts";
 import { describePod, type PodStatus } from "../../../cluster/status.ts";
+import { t } from "../../../words.js";
 import { Thing, type ThingProps } from "../../figures/kit/parts.tsx";
 import { type KeyedPod, useView } from "../../figures/kit/view.ts";
 import { Clerk } from "../../stage/clerk.tsx";
@@ -21,11 +22,12 @@ interface CubeProps extends ThingProps {
   count?: number;
   /** It stands in the lamplight, which is `--lamp-height` tall. */
   hasLamp?: boolean;
+  isNew?: boolean;
 }
 
 /** A cube with a face, above its children. Set its size with `--cube`. */
 export function Cube(props: CubeProps): VNode {
-  const { status = "ok", color, load = "serving", count = 1, hasLamp, children, ...rest } = props;
+  const { status = "ok", color, load = "serving", count = 1, hasLamp, isNew, children, ...rest } = props;
   const stall = { load, protections: [] } as unknown as Stall;
   return (
     <Thing
@@ -36,6 +38,7 @@ export function Cube(props: CubeProps): VNode {
       data-faces
     >
       <Clerk block={{ key: "", name: "", status, size: 0, marks: [], stall }} />
+      {isNew && <span class={styles.new}>{t("new")}</span>}
       {count > 1 && <b class={styles.count}>×{count}</b>}
       {children}
     </Thing>
@@ -130,9 +133,16 @@ export const Floor = ({ office, isOff, hasDoor, hasPlaque, children, ...rest }: 
   </Thing>
 );
 
+interface SignpostProps extends ThingProps {
+  kind?: string;
+  name: string;
+  /** It's a neighbor of the subject. */
+  isFaint?: boolean;
+}
+
 /** A Service's signpost, in the color `--app`. Its children hang under the sign, and roads pass its foot. */
-export const Signpost = ({ kind, name, children, ...rest }: ThingProps & { kind?: string; name: string }): VNode => (
-  <Thing {...rest} class={classes(styles.signpost, rest.class)}>
+export const Signpost = ({ kind, name, isFaint, children, ...rest }: SignpostProps): VNode => (
+  <Thing {...rest} class={classes(styles.signpost, rest.class)} data-faint={isFaint || undefined}>
     <span data-sign>
       {kind && <small>{kind}</small>} <b>{name}</b>
       <Tip />

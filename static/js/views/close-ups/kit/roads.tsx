@@ -16,6 +16,8 @@ import styles from "./art.module.css";
 export const STREET = "street";
 const CUSTOMER_EM = { wide: 2.7, narrow: 1.9 };
 const NARROW_EM = 40;
+/** A road goes straight past a smaller difference, such as the width of a border. */
+const JOG_EM = 0.25;
 /** Customers are larger here than in the whole shop, so fewer of them fill a road. */
 const CROWD = 0.55;
 /** A customer stops this share of their height before a thing, which leaves room for the basket. */
@@ -47,7 +49,13 @@ interface Places {
 function cornersOf({ stops }: Road, { points }: Places): Point[] {
   const known = stops.map((stop, i) => (stop === STREET ? points[stops[i + 1]]?.with(0, 0) : points[stop]) as Point);
   if (!known.every(Boolean)) return [];
-  return known.flatMap((point, i): Point[] => (i ? [[known[i - 1][0], point[1]], point] : [point]));
+  const corners = known.slice(0, 1);
+  for (const point of known.slice(1)) {
+    const last = corners.at(-1)!;
+    const [x, y] = point.map((each, axis) => (Math.abs(each - last[axis]) < JOG_EM ? last[axis] : each));
+    corners.push([last[0], y], [x, y]);
+  }
+  return corners;
 }
 
 /** Customers stay on the walkway, and stop `gap` before the middle of the thing that they've come to. */
@@ -124,7 +132,7 @@ function Traffic({ roads }: { roads: Road[] }): VNode {
         {drawn
           .toSorted((a, b) => Number(!a.isClosed) - Number(!b.isClosed))
           .map(({ stops, color, points, isClosed, look }, i) => (
-            <g key={i} style={{ stroke: color }}>
+            <g key={i} style={{ stroke: look === "faint" ? `color-mix(in srgb, ${color} 28%, var(--stage))` : color }}>
               <path d={pathOf(points)} data-road={stops.at(-1)} data-closed={isClosed || undefined} data-look={look} />
               {look === "order" && <path d={arrowOf(points)} />}
             </g>
