@@ -288,7 +288,8 @@ class Lab:
         A stop is anything that the watch waits for, or a notable event if stop_at asks for that. The budget
         limits work without affecting results: the next call continues where this one stopped.
         """
-        world, timeline = self.world, self.world.timeline
+        world = self.world
+        timeline = world.timeline
         stops = StopChecker(world, stop_at, watch)
         events = 0
         instant = world.now

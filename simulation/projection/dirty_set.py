@@ -35,7 +35,7 @@ class DirtySet:
 
     def affects_kinds(self, *kinds: str) -> bool:
         """Return whether an object of one of these kinds may have changed."""
-        return self.is_all or any(kind in self.kinds for kind in kinds)
+        return self.is_all or not self.kinds.keys().isdisjoint(kinds)
 
 
 class DirtyTracker:

@@ -27,7 +27,8 @@ class DoorTable:
         """Return the table, rebuilding the rows that may have changed."""
         keys = [*dirty.pods]
         # A pod's capacity depends on its neighbors.
-        keys += (key for name in dirty.machines for key, _ in world.store.by(PODS_BY_NODE, name))
+        for name in dirty.machines:
+            keys += [key for key, _ in world.store.by(PODS_BY_NODE, name) if key in self._targets]
         if dirty.affects_kinds("EndpointSlice"):
             before, self._targets = self._targets, _list_targets(world)
             changed = (
