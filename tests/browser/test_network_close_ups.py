@@ -37,7 +37,7 @@ def test_a_service_keeps_its_address_while_a_pod_is_replaced(visit: Visit) -> No
     page.locator("[data-zoom]").press("Enter")
     sign = close_up.locator("[data-kind=Service]").inner_text()
 
-    close_up.get_by_role("button", name="Delete one").click()
+    close_up.get_by_role("button", name="Delete one").press("Enter")
     visitor.advance_until(close_up.get_by_text("The new pod has a new IP"), step_s=5)
 
     expect(close_up.locator("[data-verdict=endpoint] [data-kind=Pod]")).to_have_count(4)
