@@ -253,8 +253,11 @@ def _line(lab: Lab, query: dict[str, Any]) -> Any:
 
 def _query_session(lab: Lab, query: dict[str, Any]) -> Any:
     response = lab.sessions.output_since(str(query["session"]), int(query.get("from", 0)))
-    blocked = is_blocked(lab.world, lab.sessions.state.sessions[response["session"]])
-    return response | prompt_fields(lab.world) | {"blocked": blocked}
+    session = lab.sessions.state.sessions[response["session"]]
+    # A loop that started before its task was protected can still run `trace`.
+    if query.get("plain") and session.script and session.is_protected is not True:
+        raise Refused("homework-no-diagnosis")
+    return response | prompt_fields(lab.world) | {"blocked": is_blocked(lab.world, session)}
 
 
 _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {

@@ -26,6 +26,7 @@ from clusterlab.practice import attempts, task_labs
 from clusterlab.runtime.limits import PICTURE_TEXT_BYTES_MAX
 from clusterlab.runtime.messaging import publisher
 from clusterlab.runtime.models import Link
+from simulation.kernel.reasons import Refused
 from simulation.lab import commands, queries
 from simulation.lab.commands.terminal import Kubectl
 from tests.support.server.assignments import (
@@ -367,6 +368,19 @@ def test_a_lab_that_opened_before_its_protection_refuses_diagnoses_in_any_line(v
         assert refusal in str(lab.sessions.output_since(id, 0)), line
 
     assert refusal not in str(queries.answer(lab, {"ask": "line", "line": f"{verb} web"}))
+
+
+def test_a_loop_that_started_before_the_protection_is_no_longer_shown() -> None:
+    lab = Candidate().open().row.work.start_snapshot.thaw()
+    loop = {"do": "kubectl", "argv": ["bash", "-c", "while true; do trace web; sleep 1; done"]}
+    lab.submit(commands.parse(loop), "before", "me")
+    lab.submit(commands.parse(without_diagnosis(loop)), "after", "me")
+    lab.advance(lab.now + 3_000)
+
+    with pytest.raises(Refused, match="homework-no-diagnosis"):
+        queries.answer(lab, without_diagnosis({"ask": "session", "session": "before"}))
+    answer = queries.answer(lab, without_diagnosis({"ask": "session", "session": "after"}))
+    assert "trace: not available" in str(answer)
 
 
 def test_a_protected_survival_challenge_keeps_its_chaos_test() -> None:
