@@ -43,6 +43,7 @@ def test_an_image_goes_to_docker_hub_and_a_second_server_on_a_phone(visit: Visit
 
     for button, claim in (("build", "built from"), ("push", "in the registry"), ("run", "pulled")):
         page.get_by_role("button", name=button, exact=True).click()
+        expect(page.locator("[data-lever]")).to_contain_text("when you unpause the lab")
         visitor.advance(30)
         expect(page.locator("[data-claim]")).to_contain_text(claim)
 
@@ -73,3 +74,16 @@ def test_a_replay_opens_the_close_up_that_its_script_or_its_viewer_chooses(visit
 
     expect(page.locator("[data-figure=ingress] [data-close-up]")).to_be_visible()
     expect(page.locator("[data-lever]")).to_have_count(0)
+
+
+def test_an_image_in_a_cluster_follows_its_deployment_to_a_new_version(visit: Visit) -> None:
+    visitor = visit().open_lab()
+    page = visitor.page
+    visitor.select("Deployment", "default/cart")
+    page.get_by_role("button", name="shop.local/cart:1.4").click()
+
+    page.get_by_role("radio", name="1.5").click()
+
+    visitor.advance_until(page.locator("[data-name=image]", has_text="cart:1.5"))
+    expect(page.locator("[data-name=registry] code")).to_have_text(["cart:1.4", "cart:1.5"])
+    assert visitor.axe_violations() == []

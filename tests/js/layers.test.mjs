@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { shownLayers, strata } from "../../static/js/state/layers.js";
-import { cargoOf, layersByLine } from "../../static/js/views/close-ups/image-model.ts";
+import { cargoOf, claimOf, clusterJourney, layersByLine } from "../../static/js/views/close-ups/image-model.ts";
 
 const layer = (id, size = 1, base = "") => ({ id, label: id, size, base });
 
@@ -45,4 +45,15 @@ test("an instruction that was added since the build has no layer yet", () => {
   const made = layersByLine(lines.map(([text, id]) => ({ text, layer: id })), [layer("debian", 1, "debian"), layer("shop.py")]);
 
   assert.deepEqual(made.map((each) => each?.id), [undefined, undefined, "shop.py", undefined]);
+});
+
+test("a new version stands beside the old one, and only counts the nodes that have pulled it", () => {
+  const tables = { pulled: { "cart:2": { layers: [layer("base"), layer("new")], nodes: ["worker-2"] } } };
+  const earlier = { tag: "cart:1", layers: [layer("base"), layer("old")], nodes: ["worker-1", "worker-2"] };
+
+  const journey = clusterJourney({ table: (name) => tables[name] ?? {} }, "cart:2", earlier);
+
+  assert.deepEqual(journey.registry.map(({ tag }) => tag), ["cart:1", "cart:2"]);
+  assert.deepEqual(journey.machines.map(({ stacks }) => stacks[0].layers.at(-1).id), ["old", "new"]);
+  assert.equal(claimOf(journey).n, 1);
 });

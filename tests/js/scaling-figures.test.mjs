@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { describeAssumption } from "../../static/js/cluster/autoscaling.ts";
 import { countRequests, reviewSetup } from "../../static/js/views/figures/report-model.ts";
-import { entranceLine, metricOf, resultOf, scalingOf, statusOf, switchLines } from "../../static/js/views/close-ups/scaling-model.ts";
+import { claimOf, entranceLine, metricOf, resultOf, scalingOf, statusOf, switchLines } from "../../static/js/views/close-ups/scaling-model.ts";
 
 const WORKLOAD = "default/Deployment/shop";
 const storeOf = (tables) => ({ table: (name) => tables[name] ?? {} });
@@ -14,6 +14,15 @@ test("the autoscaler only claims to hold back while fewer pods would do", () => 
 
   assert.match(statusOf(scaling, { ...cpu, replicas: 3 }, 0, true), /won’t scale down/);
   assert.doesNotMatch(statusOf(scaling, cpu, 0, true), /won’t scale down/);
+});
+
+test("the headline gives the usage, and why the count stays below the target", () => {
+  const live = [{ ...cpu, measured: 42, replicas: 6, unready: 0, missing: 0 }];
+  const scaling = { key: WORKLOAD, autoscaler: { live, min: 2, max: 10 }, wanted: 6, ready: 6, pods: [] };
+
+  const { text } = claimOf(storeOf({ quorum: { etcd: { has: true } } }), scaling, metricOf(scaling), true);
+
+  assert.equal(text, "CPU is 42%, below the target, but too high to remove a pod.");
 });
 
 test("an autoscaler at its minimum doesn't count down", () => {

@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { connectedVoters } from "../../static/js/core/quorum.ts";
 import { withFacts } from "../../static/js/core/older-frames.ts";
-import { cableLine, resizeLine, voteOf } from "../../static/js/views/close-ups/vote-model.ts";
+import { cableLine, resizeLine, summaryOf, voteOf } from "../../static/js/views/close-ups/vote-model.ts";
 import { parse } from "../../static/js/views/figures/parse.ts";
 import { ballotOf, buildingsOf, changeOf } from "../../static/js/views/stage/model/votes.ts";
 
@@ -82,6 +82,22 @@ test("an even split has no majority, whatever was saved before it", () => {
   assert.deepEqual([vote.claim.key, vote.change, vote.tallies.map(({ voters }) => voters.length)], ["split", null, [2, 2]]);
   assert.equal(cableLine(store, vote), "partition cp-1,cp-2 cp-3,cp-4 --heal");
   assert.doesNotMatch(voteOf(store, { explains: false }).claim.text, /\d/);
+});
+
+test("a change is said in a few words, never with its JSON", () => {
+  const summaries = {
+    "kubectl --server=cp-1:6443 scale deployment web --replicas=3": "Run 3 web pods",
+    "kubectl scale -n shop deploy/web --replicas 1": "Run 1 web pod",
+    'kubectl patch deployment pay -p {"spec":{\n"replicas": 2}}': "Change pay",
+    "kubectl set image deployment/cart cart=shop.local/cart:1.5": "Change cart",
+    "kubectl create secret generic token --from-literal=a=b": "Create token",
+    "kubectl create deployment blog --image nginx": "Create blog",
+    "kubectl drain --ignore-daemonsets worker-1": "Change worker-1",
+    "kubectl delete pods -l app=web": "kubectl delete",
+    "kubectl apply -f shop.yaml": "kubectl apply",
+  };
+
+  assert.deepEqual(Object.keys(summaries).map(summaryOf), Object.values(summaries));
 });
 
 test("a smaller control plane gives up a node that's off first", () => {

@@ -25,12 +25,13 @@ const SCALING_CLAIMS = {
   blocked: ({ truth }) => !truth.writes,
   "no-request": ({ pods }) => pods.some(({ requests }) => !requests.cpu || !requests.memory),
   unmeasured: ({ spec }) => Boolean(spec),
-  above: ({ spec, usage, replicas }, { n }) => usage > 1 && n > replicas && n <= spec.max,
+  above: ({ spec, usage, replicas }, { n }) => usage > 1 && n >= replicas && n <= spec.max,
   "at-max": ({ spec, usage }, { n, limit }) => usage > 1 && limit === spec.max && n > limit,
   "at-min": ({ spec }, { n, limit }) => limit === spec.min && n < limit,
   waiting: ({ usage }) => usage > 1,
   close: ({ usage, replicas }, { n }) => Math.abs(usage - 1) <= TOLERANCE + 0.03 && n === replicas,
   below: ({ spec, usage, replicas }, { n }) => usage < 1 && n < replicas && n >= spec.min,
+  stays: ({ usage, replicas }, { n }) => usage < 1 && n === replicas && (usage * n) / (n - 1) > 0.97,
   asks: ({ spec }, { n }) => n >= spec.min,
 };
 

@@ -66,6 +66,7 @@ export interface Journey {
 }
 
 const REGISTRY_NAMES_MAX = 3;
+export const DOCKER_HUB = "Docker Hub";
 const WORKSTATION = "workstation";
 
 const layersOf = (tables: Tables, server: string, ids: string[]): Layer[] =>
@@ -139,35 +140,53 @@ export function dockerJourney(store: Tables, opened?: string): Journey {
       .flatMap((row) => layersOf(tables, row.server, row.layers)),
     ...[...Object.values(tables.table("registry")), ...Object.values(works)].flatMap((row) => shownLayers(row.layers)),
   ];
+  const registry = pushed.length ? pushed : published.layers.length ? [published] : [];
+  const held = container ? stacks?.filter(({ key }) => key === opened) : stacks;
+  // A lesson's layers keep their colors from step to step. Elsewhere, only those in the picture need one.
+  const colored = opened ? [built ?? [], registry, held ?? []].flat().flatMap((each) => each.layers) : layers;
   return {
     lines: tables.table("file").Dockerfile?.lines,
     built,
-    registry: pushed.length ? pushed : published.layers.length ? [published] : [],
+    registry,
     push: transfer(`${builder}/push`),
     pull: container ? undefined : transfer(`${server}/pull`),
-    machines: stacks ? [{ name: server, stacks: container ? stacks.filter(({ key }) => key === opened) : stacks }] : [],
-    palette: [...new Set(layers.map(identityOf))],
+    machines: held ? [{ name: server, stacks: held }] : [],
+    palette: [...new Set(colored.map(identityOf))],
   };
 }
 
-/** Follow an image that a cluster's pods use. */
-export function clusterJourney(store: Tables, tag: string): Journey {
+/** Follow an image that a cluster's pods use. An `earlier` version stays beside it, and on the nodes that have only that. */
+export function clusterJourney(store: Tables, tag: string, earlier?: Rows["pulled"] & { tag: string }): Journey {
   const { lines, nodes = [], ...row } = store.table("pulled")[tag] ?? {};
-  const layers: Layer[] = shownLayers(row.layers ?? []);
-  const tenantsOn = (node: string) =>
-    podsOn(store, node).filter(({ object: [, key] }) => tag.endsWith(store.table("pod")[key].image));
+  const [layers, old]: Layer[][] = [shownLayers(row.layers ?? []), shownLayers(earlier?.layers ?? [])];
+  const registry = [
+    { key: "earlier", tag: earlier?.tag, layers: old },
+    { key: tag, tag, layers },
+  ].filter((stack) => stack.layers.length && layers.length);
+  const stackOn = (node: string, image: string, shown: Layer[]): Stack => ({
+    key: node,
+    layers: shown,
+    tenants: podsOn(store, node).filter(({ object }) => image.endsWith(store.table("pod")[object[1]].image)),
+  });
+  const machines = [...new Set([...nodes, ...(earlier?.nodes ?? [])])]
+    .sort()
+    .map((name) => ({
+      name,
+      stacks: [nodes.includes(name) ? stackOn(name, tag, layers) : stackOn(name, earlier!.tag, old)],
+    }));
   return {
     lines,
-    registry: layers.length ? [{ key: tag, tag, layers }] : [],
-    machines: nodes.map((name) => ({ name, stacks: [{ key: name, layers, tenants: tenantsOn(name) }] })),
-    palette: layers.map(identityOf),
+    built: registry.at(-1),
+    registry,
+    machines,
+    palette: [...new Set([...old, ...layers].map(identityOf))],
   };
 }
 
 /** An image's name starts with its registry. Without one, Docker means Docker Hub. */
 export function registryOf(tag = ""): string {
   const [host, ...path] = tag.split("/");
-  return path.length && /[.:]|^localhost$/.test(host) && host !== "docker.io" ? host : "Docker Hub";
+  return path.length && /[.:]|^localhost$/.test(host) && host !== "docker.io" ? host : DOCKER_HUB;
 }
 
 /** Return how far the newest image has come: a key for the laws, and the sentence. */
@@ -183,8 +202,8 @@ export function claimOf({ built, registry, machines }: Journey): { key: string; 
   return claim(
     "pulled",
     many(
-      "{n} machine has pulled the image from the registry.",
-      "{n} machines have pulled the same image from the registry.",
+      "The image was built once, and {n} machine has pulled it.",
+      "The image was built once, and {n} machines have pulled it.",
       n,
     ),
   );

@@ -1,20 +1,21 @@
 // An image's close-up: a Dockerfile builds its layers, a registry keeps them, and machines pull them.
 
-import type { ComponentChildren, VNode } from "preact";
+import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
 import { PageFrame } from "../../browser/frame.js";
-import { wrappable } from "../../cluster/labels.tsx";
 import type { Rows } from "../../core/rows.ts";
-import type { Layer } from "../../core/subject-rows.ts";
-import { strata } from "../../state/layers.js";
 import { number, t } from "../../words.js";
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { Thing } from "../figures/kit/parts.tsx";
-import { type FigureProps, nameOf, useView } from "../figures/kit/view.ts";
+import { type FigureProps, useView } from "../figures/kit/view.ts";
+import { imageChoices } from "./deployment-model.ts";
+import { type ColorOf, Layers, Leg } from "./image-layers.tsx";
 import * as model from "./image-model.ts";
 import styles from "./image.module.css";
-import { Board, Building, Cube, Floor } from "./kit/art.tsx";
+import { Board, Building, Floor, Ground } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
+import { freeName } from "./machine-model.ts";
 import { subjectOf } from "./subjects.ts";
 
 export const isCloseUp = true;
@@ -22,20 +23,42 @@ export const topics = ["workstation", "pulled"];
 
 const MB = 1e6;
 const DEFAULT_PARTS = ["dockerfile", "image", "registry", "server"];
-const COLORS = ["l-2", "l-4", "l-0", "l-3", "l-1", "l-5"];
+const COLORS = ["l-2", "l-4", "l-0", "l-3", "app-7", "l-1"];
 const MACHINES_MAX = 4;
-const CUBES_MAX = 3;
 const OWN_IMAGE = "owner/shop:1";
 
-type ColorOf = (layer: Layer) => string;
-
-const megabytes = (bytes: number): string => t("{n} MB", { n: bytes < MB ? "<1" : number(bytes / MB) });
+/** Follow an image to the version that its Deployment asks for now, once a pod uses that. */
+function useVersions(key: string | undefined) {
+  const { store } = useView();
+  const [workloads, pulled] = [store.table("workload"), store.table("pulled")];
+  const seen = useRef<{
+    key?: string;
+    workload?: string;
+    tag?: string;
+    row?: Rows["pulled"];
+    earlier?: Rows["pulled"] & { tag: string };
+  }>({});
+  if (seen.current.key !== key) seen.current = { key, tag: key };
+  const state = seen.current;
+  state.workload ??= Object.keys(workloads).find(
+    (each) => workloads[each].kind === "Deployment" && workloads[each].images[0] === key,
+  );
+  const workload = state.workload ? workloads[state.workload] : undefined;
+  const wanted = workload?.images[0];
+  if (wanted && wanted !== state.tag && pulled[wanted]) {
+    state.earlier = state.row && { ...state.row, tag: state.tag! };
+    state.tag = wanted;
+  }
+  state.row = pulled[state.tag!] ?? state.row;
+  return { ...state, workload };
+}
 
 export default function ImageCloseUp({ words }: FigureProps): VNode {
   const { store } = useView();
   const opened = subjectOf(words);
   const isInCluster = opened?.kind === "Image";
-  const journey = isInCluster ? model.clusterJourney(store, opened.key) : model.dockerJourney(store, opened?.key);
+  const { tag = "", earlier, workload } = useVersions(isInCluster ? opened.key : undefined);
+  const journey = isInCluster ? model.clusterJourney(store, tag, earlier) : model.dockerJourney(store, opened?.key);
   const { built, registry, machines, palette } = journey;
   const has = (part: string) => (words.length && !opened ? words : DEFAULT_PARTS).includes(part);
   const tables = model.dockerTables(store);
@@ -44,34 +67,40 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
   const lines = has("later") && !tables.table("work")[`${builder}/build`] ? [] : journey.lines;
   // A layer has the same color wherever it is, and a changed layer gets a new one.
   const colorOf: ColorOf = (layer) => `var(--${COLORS.at(palette.indexOf(model.identityOf(layer)) % COLORS.length)})`;
-  const made = model.layersByLine(lines ?? [], (isInCluster ? registry[0] : built)?.layers ?? []);
+  const made = model.layersByLine(lines ?? [], built?.layers ?? []);
+  // A lesson teaches each line and each transfer. Elsewhere, they are details.
+  const isFull = !opened || store.hasDetails;
+  const underWay = (work?: Rows["work"]) => (isFull || work?.done === false ? work : undefined);
   const hasSizes = store.hasDetails || !has("registry");
   const hasSource = isInCluster ? Boolean(lines?.length) : ["code", "page", "dockerfile", "image"].some(has);
   const host = model.registryOf(registry.at(-1)?.tag ?? built?.tag);
-  const isMissing = isInCluster && opened.key in store.table("pulled") && !registry.length;
+  const isMissing = isInCluster && tag in store.table("pulled") && !registry.length;
   return (
     <Frame
-      claim={
-        isMissing ? t("The registry has no image named {name}.", { name: opened.key }) : model.claimOf(journey).text
-      }
+      claim={isMissing ? t("The registry has no image named {name}.", { name: tag }) : model.claimOf(journey).text}
       level={isMissing ? "bad" : ""}
       part="floor"
       lever={
-        !isInCluster &&
-        lines && (
-          <Lever
-            label={t("A new image")}
-            isMomentary
-            choices={[
-              { label: "build", line: `docker build -t ${OWN_IMAGE} .` },
-              { label: "push", line: `docker push ${OWN_IMAGE}` },
-              { label: "run", line: `docker -c ${target} run -d ${OWN_IMAGE}` },
-            ]}
-          />
-        )
+        isInCluster
+          ? workload && <Lever label={t("Image")} choices={imageChoices(workload)} />
+          : lines && (
+              <Lever
+                label={t("A new image")}
+                isMomentary
+                choices={[
+                  { label: "build", line: `docker build -t ${OWN_IMAGE} .` },
+                  { label: "push", line: `docker push ${OWN_IMAGE}` },
+                  {
+                    label: "run",
+                    line: `docker -c ${target} run -d --name ${freeName(store, target, "shop")} ${OWN_IMAGE}`,
+                  },
+                ]}
+              />
+            )
       }
     >
-      <div class={styles.journey}>
+      <div class={styles.journey} data-brief={!isFull || undefined}>
+        <Ground />
         {hasSource && (
           <Thing names={[builder]} class={styles.source} data-wide={!has("registry") || undefined}>
             {has("code") && source && (
@@ -87,35 +116,56 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
               </Board>
             )}
             {has("dockerfile") && (
-              <Board names={["dockerfile"]} class={styles.file}>
+              <Board names={["dockerfile"]} class={styles.file} data-easel>
                 <b>Dockerfile</b>
                 {journey.lines?.length === 0 && <span data-level="warn">{t("Docker can’t read this file yet.")}</span>}
-                {lines?.map(({ text }, i) => (
-                  <code key={i} style={{ "--tone": made[i] ? colorOf(made[i]) : "transparent" }}>
-                    {text}
-                  </code>
-                ))}
+                {lines?.map(
+                  ({ text }, i) =>
+                    (isFull || /^(FROM|RUN|COPY|ADD)/i.test(text)) && (
+                      <code key={i} style={{ "--tone": made[i] ? colorOf(made[i]) : "transparent" }}>
+                        {text}
+                      </code>
+                    ),
+                )}
               </Board>
             )}
-            {has("image") && !isInCluster && (
-              <Thing names={["image"]} class={styles.image} data-empty={!built || undefined}>
-                {built ? <Layers stacks={[built]} colorOf={colorOf} hasSizes={hasSizes} /> : t("no image yet")}
-              </Thing>
+            {has("image") && (
+              <Leg verb={has("dockerfile") && "build"} colorOf={colorOf}>
+                <Thing names={["image"]} class={styles.image} data-empty={!built || undefined}>
+                  {built && <b>{t("Image")}</b>}
+                  {built ? (
+                    <Layers
+                      stacks={[built]}
+                      colorOf={colorOf}
+                      hasSizes={hasSizes && !(has("registry") && journey.push)}
+                      hasLabels
+                    />
+                  ) : (
+                    t("no image yet")
+                  )}
+                </Thing>
+              </Leg>
             )}
           </Thing>
         )}
         {has("registry") && (
-          <Leg verb={hasSource && (isInCluster ? "build, push" : "push")} work={journey.push} colorOf={colorOf}>
+          <Leg verb={hasSource && "push"} work={underWay(journey.push)} colorOf={colorOf}>
             <Thing names={["registry"]} class={styles.warehouse}>
               <b data-term="registry">
-                <Glyph name="cloud" /> {host}
+                {host === model.DOCKER_HUB ? <Glyph name="cloud" /> : <small>{t("Registry")}</small>} {host}
               </b>
-              <Layers stacks={registry} colorOf={colorOf} hasSizes={store.hasDetails} />
+              {!isFull && host === model.DOCKER_HUB && <i class={styles.shelf} />}
+              <Layers
+                stacks={registry}
+                colorOf={colorOf}
+                hasSizes={store.hasDetails && !built}
+                hasLabels={isFull || !built || !hasSource}
+              />
             </Thing>
           </Leg>
         )}
         {has("server") && machines.length > 0 && (
-          <Leg verb={has("registry") && "pull"} work={journey.pull} colorOf={colorOf}>
+          <Leg verb={has("registry") && "pull"} work={underWay(journey.pull)} colorOf={colorOf}>
             <Building class={styles.machines} data-many={isInCluster || undefined}>
               {machines.slice(0, MACHINES_MAX).map(({ name, stacks }) => (
                 <Floor
@@ -128,7 +178,8 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
                   <Layers
                     stacks={stacks}
                     colorOf={colorOf}
-                    hasSizes={hasSizes && !isInCluster}
+                    hasSizes={!has("registry")}
+                    hasLabels={isFull && !isInCluster}
                     isSmall={isInCluster}
                     showsEmpty={has("writable")}
                   />
@@ -147,107 +198,5 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
         )}
       </div>
     </Frame>
-  );
-}
-
-interface LegProps {
-  verb: string | false;
-  work?: Rows["work"];
-  colorOf: ColorOf;
-  children: ComponentChildren;
-}
-
-/** A place, and the way to it. Each layer has a lane at its own height, and only the missing ones travel. */
-function Leg({ verb, work, colorOf, children }: LegProps): VNode {
-  return (
-    <div class={styles.leg}>
-      {verb && (
-        <div class={styles.lanes} role="group" aria-label={verb} data-idle={!work || undefined}>
-          <b>{verb}</b>
-          {!work && <div class={styles.lane} />}
-          {(work ? model.cargoOf(work).reverse() : []).map((layer) => (
-            <div
-              key={layer.id}
-              class={styles.lane}
-              style={{ "--tone": colorOf(layer) }}
-              data-trip={layer.trip}
-              data-base={layer.base || undefined}
-            >
-              <span class="unseen">{layer.label}: </span>
-              {layer.trip === "skipped" ? <small>{t("already there")}</small> : <b>{megabytes(layer.size)}</b>}
-            </div>
-          ))}
-        </div>
-      )}
-      {children}
-    </div>
-  );
-}
-
-interface LayersProps {
-  stacks: model.Stack[];
-  colorOf: ColorOf;
-  hasSizes?: boolean;
-  /** Leaves out the words, where the same image is drawn in full beside it. */
-  isSmall?: boolean;
-  /** Draws a container's writable layer even if it has no files. */
-  showsEmpty?: boolean;
-}
-
-/** A layer that images share is drawn once, below all of them. What runs from an image stands on its stack. */
-function Layers({ stacks, colorOf, hasSizes, isSmall, showsEmpty }: LayersProps): VNode {
-  const { columns, rows } = strata(stacks) as unknown as {
-    columns: model.Stack[];
-    rows: { layer: Layer; from: number; to: number }[][];
-  };
-  return (
-    <div class={styles.layers} data-small={isSmall || undefined}>
-      {columns.map(({ key, tag, tenants = [], written, layers }, i) => (
-        <div key={key} class={styles.top} style={{ gridArea: `1 / ${i + 1} / ${rows.length - layers.length + 2}` }}>
-          <div>
-            {tenants.slice(0, CUBES_MAX).map(({ object, color, status, label, name, problem }, j) => (
-              <Cube
-                key={object[1]}
-                object={object}
-                color={color}
-                status={status}
-                label={label}
-                data-phase={status}
-                count={j === CUBES_MAX - 1 ? tenants.length - j : 1}
-              >
-                {!isSmall && <b>{name}</b>} {!isSmall && problem && <span data-level="warn">{problem}</span>}
-              </Cube>
-            ))}
-          </div>
-          {written && (written.length > 0 || showsEmpty) && (
-            <span class={styles.writable}>
-              {t("writable layer")} <b>{written.map(nameOf).join(", ")}</b>
-            </span>
-          )}
-          {tag && (
-            <code title={tag}>
-              {wrappable(tag.replace(/^[^/]*\.[^/]*\//, "").replace(/@sha256:(\w{4}).*/, "@$1…"))}
-            </code>
-          )}
-        </div>
-      ))}
-      {rows.flatMap((row, height) =>
-        row.map(({ layer, from, to }) => (
-          <div
-            key={`${model.identityOf(layer)} ${from}`}
-            class={styles.layer}
-            style={{
-              "--tone": colorOf(layer),
-              gridArea: `${rows.length - height + 1} / ${from + 1} / auto / ${to + 1}`,
-            }}
-            title={`${layer.label}, ${megabytes(layer.size)}`}
-            data-base={layer.base || undefined}
-            data-layer
-          >
-            {!isSmall && <b>{layer.label}</b>} {hasSizes && <span>{megabytes(layer.size)}</span>}
-          </div>
-        )),
-      )}
-    </div>
   );
 }

@@ -2,8 +2,10 @@
 
 import type { VNode } from "preact";
 import { t } from "../../words.js";
-import { Cube } from "./kit/art.tsx";
+import { Thing } from "../figures/kit/parts.tsx";
+import { Crate, Plate } from "./kit/art.tsx";
 import type { Tenant } from "./machine-model.ts";
+import { AppWindow } from "./machine-tenants.tsx";
 import styles from "./machine.module.css";
 
 const VERSIONS = [
@@ -38,21 +40,22 @@ export function Libraries({ containers }: { containers: Tenant[] }): VNode {
 function App({ app: { object, app, color, status, label, libraries = [] } }: { app: Tenant }): VNode {
   const own = libraries.filter((each) => !each.is_shared);
   const { name, required, found } = own[0] ?? libraries[0];
+  const Walls = own.length ? Crate : Thing;
   const isRunning = status === "ok";
   return (
-    <div class={styles.plugged} data-walled={own.length > 0 || undefined}>
-      {own.length > 0 && <small>{t("container")}</small>}
-      <Cube object={object} color={color} status={status} label={label} data-phase={status}>
+    <Walls class={styles.plugged} {...(own.length > 0 && { color })}>
+      {own.length > 0 && <Plate>{t("container")}</Plate>}
+      <AppWindow object={object} color={color} label={label} data-phase={status} data-idle={!isRunning || undefined}>
         <b>{app}</b>
         {!isRunning && <small data-level="bad">{status === "bad" ? t("can’t start") : t("stopped")}</small>}
         {(!own.length || !isRunning) && <small>{t("needs {library}", { library: `${name}\u00a0${required}` })}</small>}
-      </Cube>
+      </AppWindow>
       <i class={styles.plug} style={versionStyle(required)} data-fits={required === found} />
       <i class={styles.socket} style={versionStyle(found)} />
       {own.map((each) => (
         <Library key={each.name} name={each.name} version={each.found} />
       ))}
-    </div>
+    </Walls>
   );
 }
 

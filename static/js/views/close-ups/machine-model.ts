@@ -61,6 +61,12 @@ export function containersOn(store: Tables, server: string): string[] {
     .map(([key]) => key);
 }
 
+/** Return a name that no container on the server has yet. */
+export function freeName(store: Tables, server: string, app: string): string {
+  const taken = containersOn(store, server).map((key) => store.table("container")[key].name);
+  return [app, ...taken.map((_, i) => `${app}-${i + 2}`)].find((name) => !taken.includes(name))!;
+}
+
 function vmsOn(store: Tables, server: string): Tenant[] {
   return Object.entries(store.table("vm"))
     .filter(([, { host }]) => host === server)
@@ -110,7 +116,7 @@ export function machineOf(store: Tables, name: string): Machine {
   };
 }
 
-const isRunning = ({ status }: Tenant) => ["ok", "unready", "orphan"].includes(status);
+export const isRunning = ({ status }: Tenant): boolean => ["ok", "unready", "orphan"].includes(status);
 
 /** Return what's true of some machines: a key for the laws, and the sentence. */
 export function claimOf(machines: Machine[]): { key: string; text: string; n: number } {

@@ -1,7 +1,7 @@
 // A machine's close-up: virtual machines each carry an operating system, and containers stand on the machine's own.
 
 import type { ComponentChildren, VNode } from "preact";
-import { between, span, t } from "../../words.js";
+import { t } from "../../words.js";
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { Thing } from "../figures/kit/parts.tsx";
 import { type FigureProps, percent, useView } from "../figures/kit/view.ts";
@@ -9,12 +9,13 @@ import { amount } from "../stage/model/amounts.ts";
 import { sum } from "../stage/model/scene.ts";
 import { ratesByService } from "../stage/model/traffic.ts";
 import { Power } from "../stage/parts.tsx";
-import { Cube } from "./kit/art.tsx";
+import { Ground, Trees } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { Roads, STREET } from "./kit/roads.tsx";
 import { Libraries } from "./libraries.tsx";
-import { claimOf, groupAlike, type Machine, machineOf, type Tenant } from "./machine-model.ts";
+import { claimOf, freeName, groupAlike, type Machine, machineOf, type Tenant } from "./machine-model.ts";
+import { Stall, Vm } from "./machine-tenants.tsx";
 import styles from "./machine.module.css";
 import { subjectOf } from "./subjects.ts";
 
@@ -38,7 +39,7 @@ export default function MachineCloseUp({ words }: FigureProps): VNode {
   const rates = Object.values(ratesByService(store));
   const roads = tenants.flatMap(({ object: [, key], color, status }) => {
     const rate = sum(rates.map(({ pods }) => pods[key] ?? 0));
-    return opened && rate && status === "ok" ? { stops: [STREET, `door ${key}`], color, rate } : [];
+    return opened && rate && status === "ok" ? { stops: [STREET, `aisle ${key}`, `door ${key}`], color, rate } : [];
   });
   const { name, kind, isOff } = machines[0];
   return (
@@ -52,7 +53,10 @@ export default function MachineCloseUp({ words }: FigureProps): VNode {
             label={t("Run an app in")}
             isMomentary
             choices={[
-              { label: t("A container"), line: `docker -c ${name} run -d ${SAMPLE_IMAGE}` },
+              {
+                label: t("A container"),
+                line: `docker -c ${name} run -d --name ${freeName(store, name, "catalog")} ${SAMPLE_IMAGE}`,
+              },
               { label: t("A VM"), line: `add-vm ${name} ${SAMPLE_IMAGE}` },
             ]}
           />
@@ -68,6 +72,8 @@ export default function MachineCloseUp({ words }: FigureProps): VNode {
       }
     >
       <Roads roads={roads} class={styles.street}>
+        <Ground />
+        {opened && <Trees class={styles.trees} />}
         {machines.map((machine) => (
           <House key={machine.name} machine={machine} hasStreet={Boolean(opened)}>
             {isAboutLibraries ? (
@@ -115,28 +121,24 @@ function House(props: { machine: Machine; hasStreet: boolean; children: Componen
 
 function Systems({ machine, words, isAlone }: FigureProps & { machine: Machine; isAlone: boolean }): VNode {
   const { store } = useView();
-  const { vms, sharers, kernel, kind } = machine;
+  const { vms, sharers, kernel } = machine;
   const namesKernel = words.includes("kernel");
   const count = vms.length + sharers.length;
   const isCrowded = count > (isAlone ? NAMED_MAX : NAMED_MAX - 2);
   const groups = isCrowded ? groupAlike(sharers) : sharers.map((each) => [each]);
   return (
     <>
-      <div class={styles.wall} style={{ "--count": Math.max(1, 1.6 * vms.length + sharers.length) }}>
-        {vms.map((vm) => (
-          <Vm key={vm.name} vm={vm} system={namesKernel ? t("kernel") : t("OS")} />
-        ))}
+      <div class={styles.wall} style={{ "--count": Math.max(1, 1.2 * vms.length + sharers.length) }}>
         {groups.map((group) => (
-          <Stall
-            key={group[0].object[1]}
-            group={group}
-            kind={kind}
-            hasKind={count <= 2 || (!isCrowded && vms.length > 0)}
-          />
+          <Stall key={group[0].object[1]} group={group} hasPrice={!isCrowded} />
+        ))}
+        {vms.map((vm) => (
+          <Vm key={vm.name} vm={vm} system={namesKernel ? t("kernel") : t("OS")} hasPrice={!isCrowded} />
         ))}
       </div>
       <Thing names={["system"]} class={styles.system}>
         <Glyph name="gear" /> <b>{namesKernel ? t("kernel") : t("Operating system")}</b>{" "}
+        {!namesKernel && vms.length > 0 && sharers.length > 0 && <span>({t("kernel")})</span>}{" "}
         {(namesKernel || store.hasDetails) && sharers.length > 0 && <code>{kernel}</code>}
       </Thing>
       {!namesKernel && <Memory machine={machine} />}
@@ -144,68 +146,11 @@ function Systems({ machine, words, isAlone }: FigureProps & { machine: Machine; 
   );
 }
 
-function Vm({
-  vm: { object, name, app, color, status, problem, label },
-  system,
-}: {
-  vm: Tenant;
-  system: string;
-}): VNode {
-  const view = useView();
-  const { since, ready_at: readyAt } = view.store.table("machine")[name];
-  const elapsed = readyAt ? between(since, view.now) : 0;
-  return (
-    <Thing object={object} names={[name, `pod/${app}`]} label={label} class={styles.vm} data-phase={status}>
-      <small>{name}</small>
-      <Cube status={status} color={color} end={`door ${name}`}>
-        <b>{app}</b>
-      </Cube>
-      <span class={styles.system} style={{ "--booted": readyAt ? percent(elapsed / (readyAt - since)) : undefined }}>
-        <Glyph name="gear" /> <b>{system}</b> {readyAt ? span(elapsed) : problem}
-      </span>
-    </Thing>
-  );
-}
-
-/** Containers or pods of one app, above its name. */
-function Stall({ group, kind, hasKind }: { group: Tenant[]; kind: Machine["kind"]; hasKind: boolean }): VNode {
-  const { store } = useView();
-  const [{ name, app, problem, color, object }] = group;
-  const pod = kind === "Node" && (hasKind || store.hasDetails) && group.length === 1 && store.table("pod")[object[1]];
-  return (
-    <div class={styles.stall} style={{ "--app": color, "--members": group.length }}>
-      {problem ? (
-        <small data-level="warn">{problem}</small>
-      ) : (
-        hasKind && <small>{kind === "Node" ? t("Pod") : t("container")}</small>
-      )}
-      <div>
-        {group.map(({ object, status, label }) => (
-          <Cube
-            key={object[1]}
-            object={object}
-            status={status}
-            color={color}
-            aria-label={label}
-            title={label}
-            data-phase={status}
-          />
-        ))}
-      </div>
-      <b>{group.length > 1 ? `${app} ×${group.length}` : name}</b>
-      {pod && <code>{pod.ip}</code>}
-      {group.map(({ object: [, key] }) => (
-        <i key={key} data-end={`door ${key}`} />
-      ))}
-    </div>
-  );
-}
-
 /** Every operating system is gray, so the bar shows what they cost. */
 function Memory({ machine: { vms, sharers, memory, kind } }: { machine: Machine }): VNode {
   const parts = [
     { size: memory.system, color: "" },
-    ...[...vms, ...sharers].flatMap(({ guest = 0, memory: size, color }) => [
+    ...[...sharers, ...vms].flatMap(({ guest = 0, memory: size, color }) => [
       { size: guest, color: "" },
       { size, color },
     ]),
@@ -216,7 +161,9 @@ function Memory({ machine: { vms, sharers, memory, kind } }: { machine: Machine 
       <span>{t("Memory")}</span>
       <div aria-hidden="true">
         {parts.map(({ size, color }, i) => (
-          <i key={i} style={{ width: percent(size / memory.all), background: color || undefined }} />
+          <i key={i} style={{ width: percent(size / memory.all), background: color || undefined }}>
+            {!color && <Glyph name="gear" />}
+          </i>
         ))}
       </div>
       <b>{kind === "Node" ? t("{free} unreserved", { free }) : t("{free} free", { free })}</b>

@@ -34,8 +34,6 @@ export interface Metric {
   /** How a sentence names it. */
   name: string;
   label: string;
-  /** What 100% means. */
-  request?: string;
   isPercent: boolean;
   /** The usage that fills a gauge: the request, or twice the target. */
   full: number;
@@ -66,7 +64,7 @@ export function scalingOf(store: Tables, key: string): Scaling {
   return { key, wanted, ready, needed, service, autoscaler, pods, route, rate: store.table("route")[route] ?? null };
 }
 
-type Params = Record<"metric" | "name", string> & Record<"n" | "limit", number>;
+type Params = Record<"metric" | "usage" | "name", string> & Record<"n" | "limit", number>;
 
 const SENTENCES = {
   off: ({ name, n }: Params) =>
@@ -74,38 +72,46 @@ const SENTENCES = {
   blocked: () => t("The control plane can’t save changes, so the autoscaler can’t act."),
   "no-request": () => t("Without a request to compare usage against, the autoscaler can’t act."),
   unmeasured: () => t("The autoscaler has no measurement, so it changes nothing."),
-  above: (params: Params) => t("{metric} is above the target, so {name} needs {n} pods.", params),
-  "above-only": (params: Params) => t("{metric} is above the target.", params),
-  "at-max": (params: Params) => t("{name} needs {n} pods, but the maximum is {limit}.", params),
-  waiting: (params: Params) => t("{metric} is above the target, but some pods have no measurement yet.", params),
+  above: (params: Params) => t("{metric} is {usage}, above the target, so {name} needs {n} pods.", params),
+  "above-only": (params: Params) => t("{metric} is {usage}, above the target.", params),
+  "at-max": (params: Params) => t("{metric} is {usage}, so {name} needs {n} pods, but the maximum is {limit}.", params),
+  waiting: (params: Params) =>
+    t("{metric} is {usage}, above the target, but some pods have no measurement yet.", params),
   close: ({ n, ...params }: Params) =>
     many(
-      "{metric} is close to the target, so {name} stays at {n} pod.",
-      "{metric} is close to the target, so {name} stays at {n} pods.",
+      "{metric} is {usage}, close to the target, so {name} stays at {n} pod.",
+      "{metric} is {usage}, close to the target, so {name} stays at {n} pods.",
       n,
       params,
     ),
   below: ({ n, ...params }: Params) =>
     many(
-      "{metric} is below the target, so {n} pod is enough.",
-      "{metric} is below the target, so {n} pods are enough.",
+      "{metric} is {usage}, below the target, so {n} pod is enough.",
+      "{metric} is {usage}, below the target, so {n} pods are enough.",
       n,
       params,
     ),
-  "at-min": (params: Params) => t("Fewer pods would do, but the minimum is {limit}.", params),
-  asks: ({ n, name }: Params) =>
-    many("The autoscaler asks for {n} {name} pod.", "The autoscaler asks for {n} {name} pods.", n, { name }),
+  "at-min": (params: Params) => t("{metric} is {usage}, so fewer pods would do, but the minimum is {limit}.", params),
+  stays: (params: Params) => t("{metric} is {usage}, below the target, but too high to remove a pod.", params),
+  asks: ({ n, ...params }: Params) =>
+    many(
+      "{metric} is {usage}, and the autoscaler asks for {n} pod.",
+      "{metric} is {usage}, and the autoscaler asks for {n} pods.",
+      n,
+      params,
+    ),
 };
 
 /** Say how usage compares with the target, and what follows. What holds the autoscaler back is only named if the picture `explains`. */
 export function claimOf(
   store: Tables,
-  { key, autoscaler, wanted, pods }: Scaling,
-  { sum, name: metric }: Metric,
+  { key, autoscaler, wanted, ready, pods }: Scaling,
+  { sum, name: metric, fromSum, format, formatSum = format }: Metric,
   explains: boolean,
 ): { key: keyof typeof SENTENCES; params: Params; text: string; level: Level } {
   const state = (claim: keyof typeof SENTENCES, level: Level = "", limit = 0) => {
-    const params = { metric, name: key.split("/")[2], n: sum?.replicas ?? wanted, limit };
+    const usage = sum && !sum.trouble ? formatSum(fromSum(sum.measured)) : "";
+    const params = { metric, usage, name: key.split("/")[2], n: sum?.replicas ?? wanted, limit };
     return { key: claim, params, level, text: SENTENCES[claim](params) };
   };
   if (!autoscaler) return state("off");
@@ -120,9 +126,10 @@ export function claimOf(
     return explains ? state("at-max", "warn", autoscaler.max) : state("above-only");
   if (replicas < autoscaler.min) return state("at-min", "", autoscaler.min);
   if (kept && Math.abs(measured - target) <= TOLERANCE * target) return state("close");
-  if (offset > 0 && replicas > wanted) return state("above");
+  if (offset > 0 && replicas >= wanted && replicas > Math.min(wanted, ready)) return state("above");
   if (offset > 0 && sum.unready + sum.missing > 0) return state("waiting");
-  return state(offset < 0 && replicas < wanted ? "below" : "asks");
+  if (offset >= 0 || replicas > wanted) return state("asks");
+  return state(replicas < wanted ? "below" : sum.unready + sum.missing > 0 || wanted === 1 ? "asks" : "stays");
 }
 
 /** Return the commands that switch the autoscaler off, or to a metric. A new metric keeps the range. */
@@ -170,7 +177,6 @@ export function metricOf({ autoscaler, rate }: Pick<Scaling, "autoscaler" | "rat
   if (!sum || sum.metric === "cpu") {
     return {
       name: "CPU",
-      request: t("CPU request"),
       label: t("CPU usage"),
       caption: t("CPU usage of each pod"),
       format: (cores: number) => `${number(cores * 1000)}m`,
@@ -182,8 +188,7 @@ export function metricOf({ autoscaler, rate }: Pick<Scaling, "autoscaler" | "rat
     const bytesOf = (key: string) => autoscaler?.memory?.[key] ?? null;
     return {
       name: t("Memory"),
-      request: t("request"),
-      label: t("memory usage"),
+      label: t("Memory usage"),
       caption: t("Memory usage of each pod"),
       format: quantity,
       ...common,

@@ -2,30 +2,24 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useRef } from "preact/hooks";
-import { describeAssumption } from "../../cluster/autoscaling.ts";
 import { appColor } from "../../cluster/color.ts";
 import { statusWord } from "../../cluster/status.ts";
 import { namesOf } from "../../state/names.js";
 import { t } from "../../words.js";
-import { Thing } from "../figures/kit/parts.tsx";
 import { healthAt, rateAt } from "../figures/kit/traffic.tsx";
 import { type FigureProps, type KeyedPod, nameOf, percent, useView } from "../figures/kit/view.ts";
-import { Icon } from "../stage/icons.tsx";
-import { Board, Cube, PodCube, Signpost } from "./kit/art.tsx";
+import { Cube, MissingCube, PodCube, Signpost } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
-import { Lever, useLevers } from "./kit/lever.tsx";
-import { Office } from "./kit/office.tsx";
+import { lastPulled, Lever, Line, useLevers } from "./kit/lever.tsx";
 import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
+import { Desk, Formula } from "./scaling-desk.tsx";
 import {
   claimOf,
-  decimal,
   entranceLine,
   type Metric,
   metricOf,
-  resultOf,
   type Scaling,
   scalingOf,
-  statusOf,
   switchLines,
   TOLERANCE,
   workloadOf,
@@ -38,7 +32,6 @@ export const isCloseUp = true;
 
 /** Further pods are only counted. */
 const GAUGES_MAX = 12;
-const SLOTS_MAX = 24;
 /** A lesson's traffic stays low, so its lever is coarser and shorter. */
 const LESSON_RANGE = { max: 600, step: 20 };
 /** The gauges end at the first of these that holds every pod's usage, as a share of its request or of twice the target. */
@@ -74,6 +67,19 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
     return rps ? [{ stops: [STREET, `aisle ${key}`, key], color, rate: rps }] : [];
   });
   if (level === "bad") roads.push({ stops: [STREET, "gate"], color, rate: rateAt(store, service).errors, fails: true });
+  const isExplained = !subject || store.hasDetails;
+  const showsRequest = isExplained && metric.isPercent && claim.key !== "no-request";
+  // The workers only matter to a beginner once one is down, or none has room.
+  const hasRooms = store.hasDetails || shown.some(({ node, state }) => !node || state === "ghost");
+  const gaugeOf = (pod: KeyedPod) => (
+    <Gauge key={pod.key} pod={pod} usage={usageOf(pod)} top={top} metric={metric} isFailing={level === "bad"} />
+  );
+  const gaps = Array.from({ length: pods.length && missing }, (_, i) => (
+    <div key={i} class={styles.column} data-missing>
+      <div class={styles.gauge} />
+      <MissingCube />
+    </div>
+  ));
   const spoken = shown.map((pod) => (usageOf(pod) === null ? statusWord(pod.state) : metric.format(usageOf(pod)!)));
   return (
     <Frame
@@ -85,11 +91,13 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
     >
       <div
         class={styles.scene}
+        data-rooms={hasRooms || undefined}
         data-failing={level === "bad" || undefined}
         style={{ "--app": color, "--columns": Math.max(1, shown.length + missing), "--target": metric.target / top }}
       >
-        {autoscaler && (!subject || store.hasDetails) && <Formula scaling={scaling} metric={metric} />}
+        {autoscaler && isExplained && <Formula scaling={scaling} metric={metric} />}
         <Roads roads={roads} class={styles.shop}>
+          {!showsRequest && <b class={styles.axis}>{metric.label}</b>}
           <div class={styles.street}>
             <Stop end="gate" class={styles.gate} />
             {service && (
@@ -98,45 +106,33 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
               </Signpost>
             )}
           </div>
-          {rooms.map((node) => {
-            const here = shown.filter((pod) => pod.node === node);
-            return (
-              <Room key={node} name={node || "Pending"} count={here.length} isOpen={!node}>
-                {here.map((pod) => (
-                  <Gauge
-                    key={pod.key}
-                    pod={pod}
-                    usage={usageOf(pod)}
-                    top={top}
-                    metric={metric}
-                    isFailing={level === "bad"}
-                  />
-                ))}
-              </Room>
-            );
-          })}
-          {missing > 0 && pods.length > 0 && (
+          {hasRooms
+            ? rooms.map((node) => {
+                const here = shown.filter((pod) => pod.node === node);
+                return (
+                  <Room key={node} name={node || "Pending"} count={here.length} isOpen={!node}>
+                    {here.map(gaugeOf)}
+                  </Room>
+                );
+              })
+            : shown.map(gaugeOf)}
+          {hasRooms && gaps.length > 0 ? (
             <Room name={t("needed")} count={missing} isOpen>
-              {Array.from({ length: missing }, (_, i) => (
-                <div key={i} class={styles.column} data-missing>
-                  <div class={styles.gauge} />
-                  <svg viewBox="0 0 24 24" aria-hidden="true">
-                    <path d="M2 7.5 7 2.5h15v15l-5 5H2zh15v15m0-15 5-5" />
-                  </svg>
-                </div>
-              ))}
+              {gaps}
             </Room>
+          ) : (
+            gaps
           )}
           {!pods.length && scaling.wanted > 0 && <Average scaling={scaling} metric={metric} top={top} />}
           {pods.length > shown.length && <b class={styles.more}>+{pods.length - shown.length}</b>}
           <div class={styles.lines}>
-            {metric.isPercent && claim.key !== "no-request" && (
+            {showsRequest && (
               <p data-line-of="request" style={{ bottom: percent(metric.full / top) }}>
-                <span data-term="requests">{metric.request}</span>
+                <span data-term="requests">{t("100% of request")}</span>
               </p>
             )}
             {metric.target > 0 && (
-              <p data-line-of="target" style={{ "--band": (2 * TOLERANCE * metric.target) / top }}>
+              <p data-line-of="target" style={{ "--band": isExplained ? (2 * TOLERANCE * metric.target) / top : 0 }}>
                 <span>
                   {t("target")} {metric.format(metric.target)}
                 </span>
@@ -144,7 +140,7 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
             )}
           </div>
         </Roads>
-        <Desk scaling={scaling} metric={metric} />
+        <Desk scaling={scaling} metric={metric} showsSpec={isExplained} />
       </div>
     </Frame>
   );
@@ -184,7 +180,7 @@ function Gauge(props: { pod: KeyedPod; usage: number | null; top: number; metric
   // A pod that stays within its request has nothing to worry about.
   const isBusy = pod.cpu > 0 && pod.cpu_now > pod.cpu;
   return (
-    <div class={styles.column}>
+    <div class={styles.column} data-lit={pod.state === "ok" || undefined}>
       <Tube usage={usage} top={top} text={pod.node ? text : ""} />
       <PodCube
         pod={pod}
@@ -202,101 +198,13 @@ function Gauge(props: { pod: KeyedPod; usage: number | null; top: number; metric
 function Average({ scaling, metric, top }: { scaling: Scaling; metric: Metric; top: number }): VNode {
   const usage = metric.sum && !metric.sum.trouble ? metric.fromSum(metric.sum.measured) : null;
   return (
-    <Room name={t("average")} count={1} isOpen={false}>
+    <Room name={t("average")} count={1} isOpen>
       <div class={styles.column}>
         <Tube usage={usage} top={top} text={usage === null ? "?" : metric.format(usage)} />
         <Cube count={scaling.wanted} />
       </div>
     </Room>
   );
-}
-
-/** The autoscaler, and the Deployment whose number it sets. */
-function Desk({ scaling: { key, autoscaler, wanted, ready }, metric }: { scaling: Scaling; metric: Metric }): VNode {
-  const { sum, format, formatSum = format } = metric;
-  const { min = 0, max = wanted } = autoscaler ?? {};
-  const count = Math.max(max, wanted);
-  const slotOf = (i: number) => (i < Math.min(ready, wanted) ? "up" : i < wanted ? "wanted" : "free");
-  return (
-    <Office class={styles.office}>
-      <Thing class={styles.reading} data-term="autoscaler" data-off={!autoscaler || undefined}>
-        <b>
-          <Icon name="autoscaler" /> {t("Autoscaler")}
-        </b>
-        {autoscaler ? (
-          <span>
-            {t("average")} <b data-average>{sum && !sum.trouble ? formatSum(metric.fromSum(sum.measured)) : "?"}</b>
-          </span>
-        ) : (
-          <span>{t("Off")}</span>
-        )}
-        {autoscaler && (
-          <Wait heldUntil={autoscaler.held_until} isHeld={(sum?.replicas ?? wanted) < wanted && wanted > min} />
-        )}
-      </Thing>
-      <Board names={[`deployment/${nameOf(key)}`]} class={styles.workload}>
-        <span>
-          <b>{nameOf(key)}</b> <span data-term="replicas">replicas</span> <b data-wanted>{wanted}</b>
-        </span>
-        {count <= SLOTS_MAX && (
-          <span class={styles.slots} aria-hidden="true">
-            {Array.from({ length: count }, (_, i) => (
-              <i key={i} data-slot={slotOf(i)} data-least={i < min || undefined} />
-            ))}
-          </span>
-        )}
-        {autoscaler && (
-          <span class={styles.range}>
-            <span>{t("min {n}", { n: min })}</span> <span>{t("max {n}", { n: max })}</span>
-          </span>
-        )}
-      </Board>
-    </Office>
-  );
-}
-
-function Wait({ heldUntil, isHeld }: { heldUntil: number | null; isHeld: boolean }): VNode | null {
-  const view = useView();
-  const seconds = isHeld && heldUntil ? Math.ceil((heldUntil - view.now) / 1000) : 0;
-  const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
-  return seconds > 0 ? <small>{t("scales down in {time}", { time })}</small> : null;
-}
-
-function Formula({ scaling, metric }: { scaling: Scaling; metric: Metric }): VNode {
-  const { store } = useView();
-  const { sum, label, format, formatSum = format, fromSum } = metric;
-  const result = sum && !sum.trouble && resultOf(sum, scaling.autoscaler!.min);
-  const term = (value: string | number, caption: string) => (
-    <span>
-      <b>{value}</b> <small>{caption}</small>
-    </span>
-  );
-  return (
-    <Thing names={["formula"]} class={styles.formula}>
-      {result && (
-        <div>
-          {term(sum.pods, t("pods"))}×{term(formatSum(fromSum(sum.used)), label)}÷
-          {term(formatSum(fromSum(sum.target)), t("target"))}=
-          {result.adjustment && <>{term(decimal(sum.exact), result.adjustment)}→</>}
-          <span>
-            <b data-needed>{result.replicas}</b> <small>{t("needed")}</small>
-          </span>
-        </div>
-      )}
-      <p>
-        {result && store.hasDetails && sum.used !== sum.measured ? (
-          describeAssumption(sum)
-        ) : (
-          <Status scaling={scaling} metric={metric} />
-        )}
-      </p>
-    </Thing>
-  );
-}
-
-function Status({ scaling, metric }: { scaling: Scaling; metric: Metric }): VNode {
-  const { now, explains } = useView();
-  return <>{statusOf(scaling, metric.sum, now, explains)}</>;
 }
 
 /** A lesson has its traffic lever while a task highlights the customers. */
@@ -317,7 +225,8 @@ function Levers({ scaling, isLesson, hasSlider }: { scaling: Scaling; isLesson: 
           route={route}
           label={t("Customers")}
           range={isLesson ? LESSON_RANGE : undefined}
-          send={(command, place) => lab.press(command, place)}
+          line={(text, place) => <Line place={place} text={text} />}
+          send={(command, place) => lab.press(command, (lastPulled.value = place))}
         />
       ) : rate ? (
         <span>

@@ -16,10 +16,14 @@ interface Props {
   route: string;
   label?: string;
   range?: typeof RANGE;
+  /** Draws the command's line. */
+  line?(text: string, place: string): VNode;
   send(command: { do: "load" }, place: string): unknown;
 }
 
-export function TrafficLever({ store, route, label, range = RANGE, send }: Props): VNode {
+const plainLine = (text: string): VNode => <code data-line>{text}</code>;
+
+export function TrafficLever({ store, route, label, range = RANGE, line = plainLine, send }: Props): VNode {
   const { rps: milliRps = 0, keeps = false } = store.table("route")[route] ?? {};
   const [rps, place] = [milliRps / 1000, `load ${route}`];
   const command = (value: number) => ({ do: "load" as const, route, rps: value, ...(keeps && { keeps }) });
@@ -46,7 +50,7 @@ export function TrafficLever({ store, route, label, range = RANGE, send }: Props
           {problem}
         </p>
       ) : (
-        <code data-line>{asked && `load ${shown}/s http://${route}${keeps ? " --keep" : ""}`}</code>
+        line(asked ? `load ${shown}/s http://${route}${keeps ? " --keep" : ""}` : "", place)
       )}
     </div>
   );

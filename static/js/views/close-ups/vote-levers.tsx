@@ -5,11 +5,12 @@ import { useEffect, useState } from "preact/hooks";
 import { namesOf } from "../../cluster/inventory.ts";
 import { quorumOf } from "../../core/quorum.ts";
 import { t } from "../../words.js";
+import { Glyph } from "../figures/kit/glyph.tsx";
 import { useView } from "../figures/kit/view.ts";
 import { Icon } from "../stage/icons.tsx";
 import { Lever, placeOf, runLine, useLevers } from "./kit/lever.tsx";
 import { cableLine, proposalOf, quorumFor, resizeLine, type Vote } from "./vote-model.ts";
-import styles from "./vote.module.css";
+import styles from "./vote-levers.module.css";
 
 /** The lever goes this far, unless the control plane is larger already. */
 const SIZE_MAX = 5;
@@ -22,8 +23,15 @@ export function Propose({ isAgain }: { isAgain: boolean }): VNode | null {
   const line = proposalOf(store);
   return (
     lab && (
-      <button type="button" class={styles.push} data-command={line} onClick={() => runLine(lab, line, "proposal")}>
-        {isAgain ? t("Again") : t("Propose a change")}
+      <button
+        type="button"
+        class={styles.push}
+        data-command={line}
+        data-first={!isAgain || undefined}
+        onClick={() => runLine(lab, line, "proposal")}
+      >
+        {isAgain && <Glyph name="reload" />}
+        <span class={isAgain ? "unseen" : undefined}>{t("Propose a change")}</span>
       </button>
     )
   );
@@ -38,7 +46,9 @@ export function Cable({ vote }: { vote: Vote }): VNode {
       {toggle ? (
         <button type="button" class={styles.push} data-card="cable" data-command={line.split("\n")[0]} onClick={toggle}>
           {!vote.isCut && <Icon name="scissors" />}
-          {vote.isCut ? t("Repair the cable") : t("Cut the cable")}
+          <span class={vote.isCut || actions?.toggleCable || store.hasDetails ? undefined : "unseen"}>
+            {vote.isCut ? t("Repair the cable") : t("Cut the cable")}
+          </span>
         </button>
       ) : (
         <span data-card="cable" data-term="cable">

@@ -104,6 +104,35 @@ function claimOf(store: Store, { tallies, change, isCut }: Omit<Vote, "claim">, 
   return spare ? state("", "can-lose", { all, quorum, spare }) : state("", "no-spare", { n, all });
 }
 
+/** These verbs take a name without a kind. */
+const NAME_FIRST = ["run", "cordon", "uncordon", "drain"];
+const VALUED_FLAGS = / (-[cflnos]|--(image|namespace|port|replicas|selector|server|type)) \S+/g;
+const CHANGES: [RegExp, (params: { name: string; n: number }) => string][] = [
+  [/^scale$/, ({ name, n }) => many("Run {n} {name} pod", "Run {n} {name} pods", n, { name })],
+  [/^(create|run)$/, (params) => t("Create {name}", params)],
+  [/^delete$/, (params) => t("Delete {name}", params)],
+  [
+    /^(annotate|autoscale|cordon|drain|edit|expose|label|patch|rollout|set|taint|uncordon)$/,
+    (params) => t("Change {name}", params),
+  ],
+];
+
+/** Say in a few words what a kubectl command changes. */
+export function summaryOf(command: string): string {
+  const plain = command
+    .replace(/ (-p|--patch|--)[ =].*/s, "")
+    .replace(VALUED_FLAGS, "")
+    .replace(/ -\S+/g, "");
+  const [, verb, ...rest] = plain.split(" ").filter((word) => !word.includes("="));
+  const [kind = "", next] = rest.slice(["set", "rollout"].includes(verb) ? 1 : 0);
+  // `create secret generic NAME` has a type before the name.
+  const name =
+    kind.split("/")[1] ?? (verb === "create" ? next && rest.at(-1) : (next ?? (NAME_FIRST.includes(verb) && kind)));
+  const n = Number(command.match(/--replicas[ =](\d+)/)?.[1]);
+  const say = CHANGES.find(([pattern]) => pattern.test(verb))?.[1];
+  return say && name && !(verb === "scale" && Number.isNaN(n)) ? say({ name, n }) : `kubectl ${verb}`;
+}
+
 /** Return something harmless to vote on: one more pod for the first app, or else a label. */
 export function proposalOf(store: Tables & { readAt: number }): string {
   const [, app] = scalableWorkloads(store).find(([, { kind, ns }]) => kind === "Deployment" && ns === "default") ?? [];

@@ -4,16 +4,10 @@ import type { VNode } from "preact";
 import { appColor } from "../../cluster/color.ts";
 import { unbrokenFlags } from "../../cluster/flags.ts";
 import { namesOf } from "../../cluster/inventory.ts";
-import { roleWord } from "../../cluster/wording.ts";
 import { many, t } from "../../words.js";
-import { Thing } from "../figures/kit/parts.tsx";
 import { healthAt } from "../figures/kit/traffic.tsx";
 import { type FigureProps, podsOf, useView } from "../figures/kit/view.ts";
-import { Crown, Icon, Stroke } from "../stage/icons.tsx";
-import { etcdLines, faultOf } from "../stage/model/members.ts";
 import { sitesOf } from "../stage/model/votes.ts";
-import { Power } from "../stage/parts.tsx";
-import type { PictureActions } from "../stage/view.ts";
 import { Board, Building, Floor, PodCube } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Office } from "./kit/office.tsx";
@@ -21,7 +15,8 @@ import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
 import { useLevers } from "./kit/lever.tsx";
 import { subjectOf } from "./subjects.ts";
 import { Cable, Propose, SizeLever, SizesTable } from "./vote-levers.tsx";
-import { type Tally, type Vote, voteOf } from "./vote-model.ts";
+import { summaryOf, type Tally, type Vote, voteOf } from "./vote-model.ts";
+import { Member, Seats } from "./voters.tsx";
 import styles from "./vote.module.css";
 
 export const isCloseUp = true;
@@ -29,8 +24,6 @@ export const isCloseUp = true;
 const OPTIONS = ["votes", "buildings", "sites", "sizes", "lever"];
 /** How much of the shop shows at the edge. */
 const NEIGHBORS = { floors: 3, pods: 2 };
-const LOG_ENTRIES = 6;
-const CHECK = ["m5 12.5 4.5 4.5L19 7.5", 3.6] as const;
 
 export default function VoteCloseUp({ words }: FigureProps): VNode {
   const { store, explains, actions } = useView();
@@ -55,7 +48,7 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
       lever={shows("sizes") ? <SizesTable /> : <SizeLever />}
     >
       <div class={styles.scene}>
-        {!hasBuildings && <Shop />}
+        {!hasBuildings && <Shop isBlocked={vote.claim.level === "bad"} />}
         <Office
           names={["control-plane"]}
           class={styles.office}
@@ -64,7 +57,7 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
         >
           <div class={styles.desk}>
             <b data-term="control-plane">{t("Control plane")}</b>
-            {showsChange && <Slip vote={vote} />}
+            {showsChange && <Slip vote={vote} isWhole={isWhole} />}
             {apps.map((name) => (
               <App key={name} name={name} vote={vote} />
             ))}
@@ -103,7 +96,7 @@ function describe({ names, voters, isSaved }: Tally): string {
 }
 
 /** The edge of the shop, which keeps serving whatever the vote says. */
-function Shop(): VNode | null {
+function Shop({ isBlocked }: { isBlocked: boolean }): VNode | null {
   const { store } = useView();
   const routes = Object.values(store.table("route"));
   const rateOf = (key: string) => routes.flatMap(({ pods }) => pods).find(([pod]) => pod === key)?.[1] ?? 0;
@@ -124,12 +117,12 @@ function Shop(): VNode | null {
   const { level, trouble } = healthAt(store);
   return (
     <Roads roads={roads} class={styles.shop}>
-      {level && (
-        <Thing names={["users"]} level={trouble ? level : "ok"} class={styles.outcome}>
+      {level && (trouble || isBlocked) && (
+        <Board level={trouble ? level : "ok"} class={styles.outcome}>
           {trouble || t("Customers are served")}
-        </Thing>
+        </Board>
       )}
-      <Building>
+      <Building names={["users"]}>
         {floors.map((floor) => (
           <Floor key={floor.name} isOff={store.table("machine")[floor.name].power === "off"}>
             {floor.pods.map((pod) => (
@@ -145,24 +138,24 @@ function Shop(): VNode | null {
 }
 
 /** The change that's being voted on. */
-function Slip({ vote: { change } }: { vote: Vote }): VNode {
+function Slip({ vote: { change }, isWhole }: { vote: Vote; isWhole: boolean }): VNode {
+  const { hasDetails } = useView().store;
   const mayPropose = Boolean(useLevers());
   const [level, stamp] = (
     {
       waiting: ["warn", t("Waiting for votes…")],
-      accepted: ["ok", `✓ ${t("Accepted")}`],
-      failed: ["bad", `✕ ${t("Failed")}`],
+      accepted: ["ok", t("Accepted")],
+      failed: ["bad", t("Failed")],
     } as const
   )[change?.status ?? "waiting"];
   return (
     <>
       {change ? (
         <Board class={styles.slip} data-card="change">
-          <code title={change.command}>
-            {unbrokenFlags(change.command.replace(/ (-p|--patch|--type)[ =].*/s, " …"))}
-          </code>
+          <strong>{summaryOf(change.command)}</strong>
           <b data-level={level}>{stamp}</b>
-          {change.error && <small title={change.error}>{change.error}</small>}
+          {hasDetails && <code>{unbrokenFlags(change.command.replace(/ (-p|--patch|--type)[ =].*/s, " …"))}</code>}
+          {change.error && (hasDetails || !isWhole) && <small title={change.error}>{change.error}</small>}
         </Board>
       ) : (
         !mayPropose && (
@@ -194,103 +187,4 @@ function App({ name, vote: { isCut, tallies } }: { name: string; vote: Vote }): 
       {isCut && side >= 0 && <small>{t("Saved in building {name}", { name: "AB"[side] })}</small>}
     </Board>
   ) : null;
-}
-
-/** The votes fill the seats from the left, so a majority is a matter of reaching the flag. */
-function Seats(props: { vote: Vote; tally: Tally; order: string[]; hasWires: boolean }): VNode {
-  const { store, explains } = useView();
-  const { all, quorum } = props.vote;
-  const { isSaved, hasMajority } = props.tally;
-  const names = props.order.filter((name) => props.tally.names.includes(name));
-  const voters = names.filter((name) => props.tally.voters.includes(name));
-  const silent = props.order.filter((name) => !voters.includes(name) && store.table("member")[name]?.votes);
-  const middle = (index: number, count: number) => (100 * (index + 0.5)) / count;
-  return (
-    <div
-      class={styles.tally}
-      style={{ "--span": names.length, "--all": all, "--quorum": quorum }}
-      data-tally={`${voters.length}/${all}`}
-      data-state={explains && !hasMajority ? "short" : isSaved ? "saved" : "ready"}
-    >
-      {explains && (
-        <b class={styles.flag} data-term="quorum">
-          <span>{t("Majority: {quorum} of {all}", { quorum, all })}</span>
-          <span>{t("needs {quorum}", { quorum })}</span>
-        </b>
-      )}
-      <div class={styles.seats} aria-hidden="true">
-        {[...voters, ...silent].slice(0, all).map((name, seat) => (
-          <i key={seat} data-taken={seat < voters.length || undefined}>
-            {seat < voters.length && (isSaved ? <Stroke name="check" stroke={CHECK} /> : <Icon name="hand" />)}
-            <b>{name}</b>
-            {seat >= voters.length && <span>{t("no answer")}</span>}
-          </i>
-        ))}
-      </div>
-      {props.hasWires && (
-        <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
-          {voters.map((name, seat) => {
-            const [from, to] = [middle(names.indexOf(name), names.length), middle(seat, all)];
-            return <path key={name} d={`M${from} 10C${from} 3 ${to} 7 ${to} 0`} />;
-          })}
-        </svg>
-      )}
-    </div>
-  );
-}
-
-function Member({ name, vote, showsLeader }: { name: string; vote: Vote; showsLeader: boolean }): VNode {
-  const { store, explains, actions } = useView();
-  const lab = useLevers();
-  const { power } = store.table("machine")[name];
-  const member = store.table("member")[name];
-  const tally = vote.tallies.find(({ voters }) => voters.includes(name));
-  const fault = explains || power !== "on" ? faultOf(store, name) : null;
-  const isLeader = showsLeader && member?.role === "leader";
-  const status = tally?.isSaved
-    ? { level: "ok", text: t("I’ve saved it") }
-    : (fault ?? { level: "", text: isLeader ? t("etcd leader") : tally ? t("can vote") : t("no answer") });
-  const controls: PictureActions | null = lab && {
-    select: store.select.bind(store),
-    command: (body, place) => lab.press(body as { do: string }, place),
-  };
-  const [ballot, components] = store.hasDetails && member && power === "on" ? etcdLines(store, name) : [];
-  return (
-    <div class={styles.place}>
-      <Thing
-        names={[name]}
-        class={styles.member}
-        data-node={name}
-        data-look={power === "off" ? "off" : isLeader ? "leader" : member?.votes ? undefined : "joining"}
-      >
-        <div>
-          <Power
-            view={{ store, explains, setup: { layers: [] }, powerButton: actions?.powerButton, controls }}
-            name={name}
-          />
-          <b>{name}</b>
-        </div>
-        {isLeader && (
-          <i role="img" aria-label={roleWord("leader")} data-term="office-etcd">
-            <Crown />
-          </i>
-        )}
-        <span data-level={status.level || undefined}>{status.text}</span>
-        {ballot && (
-          <small>
-            {ballot[0].text as string}
-            <span class={styles.log} data-term="log">
-              {member.log.slice(-LOG_ENTRIES).map(([index, , isCommitted]) => (
-                <i key={index} data-committed={isCommitted || undefined} />
-              ))}
-            </span>
-            {components
-              .filter(({ look }) => look === "pill")
-              .map(({ text }) => text)
-              .join(" · ")}
-          </small>
-        )}
-      </Thing>
-    </div>
-  );
 }

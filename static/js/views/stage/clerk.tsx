@@ -27,6 +27,8 @@ const DROPS = [
   [-1.6, 11],
 ];
 const SPARKLE = "M25.5 1l1 3 3 1-3 1-1 3-1-3-3-1 3-1z";
+/** Only a pod has a face. A container is a shipping box. */
+const RIBS = "M5 10v10M8 10v10M11 10v10M14 10v10";
 const HOURGLASS = "M9 8h6l-6 9h6z";
 
 function moodOf({ status, marks, stall }: Block): Mood {
@@ -73,7 +75,7 @@ export function Clerk({ block }: { block: Block }): VNode {
           <path key={face.d} {...face} />
         ))}
         <CubeEdges />
-        <Face mood={mood} />
+        {block.target?.kind === "Container" ? <path class={styles.ribs} d={RIBS} /> : <Face mood={mood} />}
         {status === "ghost" && <path class={styles.cross} d="m6 6.5 12 12m0-12-12 12" />}
       </g>
       {stall?.shutter && <Shutter position={stall.shutter} isStopping={status === "gone"} />}

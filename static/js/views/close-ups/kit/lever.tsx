@@ -1,11 +1,12 @@
 // A close-up's control. Each choice runs a real command, and the lever shows that line.
 
+import { signal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useId, useState } from "preact/hooks";
 import { outcomeText } from "../../../cluster/action.ts";
 import type { Lab } from "../../../core/lab.ts";
 import { say } from "../../../ui/notice.ts";
-import { because } from "../../../words.js";
+import { because, t } from "../../../words.js";
 import { useView } from "../../figures/kit/view.ts";
 import styles from "./lever.module.css";
 
@@ -43,6 +44,16 @@ export const runLine = (lab: Lab, text: string, place: string): Promise<void> =>
     }
   });
 
+/** The place of the lever that was pulled last. */
+export const lastPulled = signal("");
+
+/** A frame has one line for all of its levers. */
+export const Line = ({ place, text, title }: { place: string; text?: string; title?: string }): VNode => (
+  <code class={styles.line} title={title} data-line>
+    {lastPulled.value === place && text}
+  </code>
+);
+
 interface Props {
   label: string;
   choices: Choice[];
@@ -61,8 +72,10 @@ export function Lever({ label, choices, isMomentary, noteLabel }: Props): VNode 
   const place = placeOf(label);
   const asked = store.askedAt(place);
   const problem = asked && outcomeText(asked);
+  const isHeld = asked?.state === "waiting" && !store.isPlaying;
   const pull = async (choice: Choice) => {
     setPulled({ ...choice, isPending: true });
+    lastPulled.value = place;
     await runLine(lab, choice.line, place).catch(({ reason, message }) => say(reason ? because(reason) : message));
     choice.onPulled?.();
     setPulled((last) => (last?.line === choice.line ? { ...last, isPending: false } : last));
@@ -100,10 +113,12 @@ export function Lever({ label, choices, isMomentary, noteLabel }: Props): VNode 
         <p data-announce data-level="bad">
           {problem}
         </p>
+      ) : isHeld ? (
+        <p class={styles.line} data-announce>
+          {t("The command will finish when you unpause the lab.")}
+        </p>
       ) : (
-        <code title={pulled?.line} data-line>
-          {pulled?.yaml ?? pulled?.line.replaceAll("\n", "; ")}
-        </code>
+        <Line place={place} text={pulled?.yaml ?? pulled?.line.replaceAll("\n", "; ")} title={pulled?.line} />
       )}
     </div>
   );

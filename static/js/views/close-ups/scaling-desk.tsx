@@ -1,0 +1,106 @@
+// The autoscaler in the control plane: its formula, and the number that it sets.
+
+import type { VNode } from "preact";
+import { describeAssumption } from "../../cluster/autoscaling.ts";
+import { t } from "../../words.js";
+import { Thing } from "../figures/kit/parts.tsx";
+import { nameOf, useView } from "../figures/kit/view.ts";
+import { Icon } from "../stage/icons.tsx";
+import { Board } from "./kit/art.tsx";
+import { Office } from "./kit/office.tsx";
+import styles from "./scaling-desk.module.css";
+import { decimal, type Metric, resultOf, type Scaling, statusOf } from "./scaling-model.ts";
+
+const SLOTS_MAX = 24;
+
+/** The autoscaler, and the Deployment whose number it sets. */
+export function Desk(props: { scaling: Scaling; metric: Metric; showsSpec: boolean }): VNode {
+  const [{ key, autoscaler, wanted, needed, ready }, { sum }] = [props.scaling, props.metric];
+  const { min = 0, max = wanted } = autoscaler ?? {};
+  const count = Math.max(max, wanted);
+  const slotOf = (i: number) => (i < Math.min(ready, wanted) ? "up" : i < needed ? "wanted" : "free");
+  return (
+    <Office class={styles.office}>
+      <Thing class={styles.reading} data-term="autoscaler" data-off={!autoscaler || undefined}>
+        <Icon name="autoscaler" />
+        <b>{t("Autoscaler")}</b>
+        {!autoscaler && <span>{t("Off")}</span>}
+        {autoscaler && (
+          <Wait heldUntil={autoscaler.held_until} isHeld={(sum?.replicas ?? wanted) < wanted && wanted > min} />
+        )}
+      </Thing>
+      <Board names={[`deployment/${nameOf(key)}`]} class={styles.workload}>
+        <b>{nameOf(key)}</b>
+        {props.showsSpec && (
+          <code data-term="replicas" data-wanted>
+            replicas: {wanted}
+          </code>
+        )}
+        {autoscaler && (
+          <span class={styles.count}>
+            <span>{t("Needs")}</span> <b>{needed}</b>
+          </span>
+        )}
+        <span class={styles.count}>
+          <span>{t("Ready")}</span> <b data-level={ready < needed ? "warn" : undefined}>{ready}</b>
+        </span>
+        {count <= SLOTS_MAX && (
+          <span class={styles.slots} aria-hidden="true">
+            {Array.from({ length: count }, (_, i) => (
+              <i key={i} data-slot={slotOf(i)} />
+            ))}
+          </span>
+        )}
+        {autoscaler && (
+          <span class={styles.range}>
+            <span>{t("min {n}", { n: min })}</span> <span>{t("max {n}", { n: max })}</span>
+          </span>
+        )}
+      </Board>
+    </Office>
+  );
+}
+
+function Wait({ heldUntil, isHeld }: { heldUntil: number | null; isHeld: boolean }): VNode | null {
+  const view = useView();
+  const seconds = isHeld && heldUntil ? Math.ceil((heldUntil - view.now) / 1000) : 0;
+  const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+  return seconds > 0 ? <small>{t("scales down in {time}", { time })}</small> : null;
+}
+
+export function Formula({ scaling, metric }: { scaling: Scaling; metric: Metric }): VNode {
+  const { store } = useView();
+  const { sum, label, format, formatSum = format, fromSum } = metric;
+  const result = sum && !sum.trouble && resultOf(sum, scaling.autoscaler!.min);
+  const term = (value: string | number, caption: string) => (
+    <span>
+      <b>{value}</b> <small>{caption}</small>
+    </span>
+  );
+  return (
+    <Thing names={["formula"]} class={styles.formula}>
+      {result && (
+        <div>
+          {term(sum.pods, t("pods"))}×{term(formatSum(fromSum(sum.used)), label)}÷
+          {term(formatSum(fromSum(sum.target)), t("target"))}=
+          {result.adjustment && <>{term(decimal(sum.exact), result.adjustment)}→</>}
+          <span>
+            <b data-needed>{result.replicas}</b> <small>{t("needed")}</small>
+          </span>
+        </div>
+      )}
+      <p>
+        {result && store.hasDetails && sum.used !== sum.measured ? (
+          describeAssumption(sum)
+        ) : (
+          <Status scaling={scaling} metric={metric} />
+        )}
+      </p>
+    </Thing>
+  );
+}
+
+function Status({ scaling, metric }: { scaling: Scaling; metric: Metric }): VNode {
+  const { now, explains } = useView();
+  return <>{statusOf(scaling, metric.sum, now, explains)}</>;
+}
