@@ -315,7 +315,7 @@ def check_on_a_phone_commands_are_tapped_together_and_output_is_swiped(learner: 
     expect(terminal.locator("textarea")).to_be_focused()
     expect(terminal.locator("textarea")).to_have_css("font-size", "16px")
     assert log.evaluate("log => log.clientHeight") >= 3 * 18
-    past_first_line = "log => log.scrollTop - log.lastChild.offsetTop"
+    past_first_line = "log => log.scrollTop - log.lastChild.lastChild.offsetTop"
     assert log.evaluate(past_first_line) == 0
 
     tap("Previous command", "-")

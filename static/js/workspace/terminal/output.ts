@@ -18,8 +18,10 @@ type Entry =
 
 /** About 2,000 lines. */
 const SCROLLBACK_CHARS = 200_000;
-/** Laying out the log takes longer with each entry, however short it is. */
+/** Each entry is an element, however short it is. */
 export const ENTRIES_MAX = 2_000;
+/** A browser skips a page that hasn't changed, so a new entry costs the same in a long log as in a short one. */
+const PAGE_ENTRIES = 40;
 /** How much of the scrollback survives a reload. */
 const KEPT_CHARS = 60_000;
 /** A character's width in JetBrains Mono. */
@@ -59,7 +61,7 @@ function label(tag: string, className: string, text: string): HTMLElement {
   return created;
 }
 
-/** The log only grows at its end, so it's built directly instead of being diffed. Each child shows one entry. */
+/** The log only grows at its end, so it's built directly instead of being diffed. Its children are pages of entries. */
 export class Output {
   readonly log = element("div", styles.output, []);
   readonly #speech = new Speech(() => this.log.clientHeight > 0);
@@ -117,13 +119,13 @@ export class Output {
       this.#isFollowing = true;
     } else if (entry.kind === "output" && !this.#isScrollPending) {
       // An audience reads from the command down. Later output, such as a watch's rows, scrolls up beneath it.
-      if (this.#isPresented) this.#anchor = this.log.lastChild === this.#command ? this.#command : null;
+      if (this.#isPresented) this.#anchor = this.#command?.nextSibling ? null : this.#command;
       else this.#anchor = showsStart ? added : null;
     }
-    this.log.append(added);
+    this.#pageFor(entry).append(added);
     this.#entries.push(entry);
     this.#length += entry.text.length;
-    while (this.#entries.length > (this.#length > SCROLLBACK_CHARS ? 1 : ENTRIES_MAX)) this.#remove(0);
+    while (this.#entries.length > (this.#length > SCROLLBACK_CHARS ? 1 : ENTRIES_MAX)) this.#remove("first");
     if (!this.#isScrollPending) queueMicrotask(() => this.#scroll());
     this.#isScrollPending = true;
   }
@@ -131,7 +133,7 @@ export class Output {
   /** Start a section and fold the earlier ones, unless it's the current one. A section in which nothing was printed leaves no trace. */
   startSection(id: string): void {
     if (this.#entries.findLast((entry) => entry.kind === "divider")?.id === id) return;
-    if (this.#entries.at(-1)?.kind === "divider") this.#remove(this.#entries.length - 1);
+    if (this.#entries.at(-1)?.kind === "divider") this.#remove("last");
     this.add({ kind: "divider", text: "", id });
   }
 
@@ -202,7 +204,7 @@ export class Output {
   #createFold(): HTMLElement {
     const button = label("button", styles.fold, t("Earlier output"));
     button.setAttribute("aria-label", button.dataset.label!);
-    for (const each of this.log.children) each.classList.add(styles.earlier);
+    for (const page of this.log.children) for (const each of page.children) each.classList.add(styles.earlier);
     const expand = (isExpanded: boolean) =>
       button.setAttribute("aria-expanded", String(this.log.toggleAttribute("data-unfolded", isExpanded)));
     expand(false);
@@ -239,9 +241,18 @@ export class Output {
     return row;
   }
 
-  #remove(index: number): void {
-    this.#length -= this.#entries.splice(index, 1)[0].text.length;
-    this.log.children[index].remove();
+  /** A command shares a page with its output, which it sticks above. */
+  #pageFor({ kind }: Entry): Element {
+    const last = this.log.lastElementChild;
+    const isFull = !last || (kind === "command" && last.childElementCount >= PAGE_ENTRIES);
+    return isFull ? this.log.appendChild(element("div", "", [])) : last;
+  }
+
+  #remove(end: "first" | "last"): void {
+    this.#length -= this.#entries[end === "first" ? "shift" : "pop"]()!.text.length;
+    const page = this.log[`${end}ElementChild`]!;
+    page[`${end}ElementChild`]!.remove();
+    if (!page.hasChildNodes()) page.remove();
   }
 
   #latestEntries(): Entry[] {
