@@ -35,6 +35,7 @@ from tools import (
     bench_chaos,
     bench_class,
     bench_clients,
+    bench_close_ups,
     bench_exams,
     bench_gradebook,
     bench_lessons,
@@ -376,6 +377,12 @@ def page() -> list[Row]:
 def drawing() -> list[Row]:
     """Measure how smoothly a slow computer draws a node failure."""
     return list(bench_pages.measure_frame_time(make_row))
+
+
+@bench
+def close_ups() -> list[Row]:
+    """Measure how long a close-up takes to appear."""
+    return list(bench_close_ups.measure_openings(make_row))
 
 
 @bench
