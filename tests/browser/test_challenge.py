@@ -95,7 +95,7 @@ def test_reset_restores_the_starter_file(visit: Visit) -> None:
     test = page.get_by_role("button", name="Test my solution")
     expect(page.locator("#column #goals")).to_be_visible()
     # The task names a file, so the challenge opens with it.
-    expect(page.get_by_role("tab", name="Editor")).to_have_attribute("aria-selected", "true")
+    expect(page.get_by_role("tab", name="Editor")).to_have_attribute("aria-current", "true")
     expect(editor).to_contain_text("apiVersion")
     expect(page.locator("#goals")).to_be_in_viewport(ratio=1)
     place = test.bounding_box()

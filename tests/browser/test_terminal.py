@@ -468,4 +468,4 @@ def test_a_phone_shows_a_hidden_commands_error_and_offers_a_first_file(visit: Vi
     page.get_by_role("button", name="New file").tap()
     expect(page.get_by_role("textbox", name="File name")).to_be_focused()
     page.keyboard.type("pay\n")
-    expect(page.get_by_role("tab", name="pay.yaml", selected=True)).to_be_visible()
+    expect(page.get_by_role("tab", name="pay.yaml")).to_have_attribute("aria-current", "true")

@@ -180,3 +180,14 @@ def test_a_replayed_day_and_a_skip_keep_the_learners_lines(visit: Visit):
     tap(visitor, "Try to prevent it")
     visitor.enter_command("grep -c -e Mine -e topologyKey shop.yaml | sed 's/^/lines=/'")
     expect(page.locator("#terminal")).to_contain_text("lines=4")
+
+
+def test_the_owners_change_shows_whole_lines(visit: Visit):
+    visitor = visit(width=1366, height=650)
+    visitor.page.goto(visitor.submit("/week/start", day="friday"))
+
+    lines = visitor.page.locator("[data-yaml]").evaluate(
+        "(box) => box.clientHeight / parseFloat(getComputedStyle(box).lineHeight)"
+    )
+
+    assert lines == pytest.approx(round(lines), abs=0.1)

@@ -67,11 +67,16 @@ def test_applying_a_service_replaces_its_preview_with_the_live_picture(visit: Vi
 def test_each_of_a_challenges_files_is_a_tab_that_keeps_its_edits(visit: Visit) -> None:
     page = visit(width=1366, height=650).open_challenge("keep-data-in-a-volume")
     editor, names = page.locator("#editor .cm-content"), ("db.yaml", "claim.yaml")
-    expect(page.get_by_role("tab", name="claim.yaml", selected=True)).to_be_visible()
+    first = page.get_by_role("tab", name="claim.yaml")
+    expect(first).to_have_attribute("aria-current", "true")
+    # A screen reader would speak a selected tab that doesn't have the focus.
+    expect(page.get_by_role("tab", selected=True)).to_have_count(0)
+    first.focus()
+    expect(first).to_have_attribute("aria-selected", "true")
 
     for name in names:
         page.get_by_role("tab", name=name).click()
-        expect(page.get_by_role("tab", name=name, selected=True)).to_be_visible()
+        expect(page.get_by_role("tab", name=name)).to_have_attribute("aria-current", "true")
         replace_text(editor, f"# My {name}")
     for name in names:
         page.get_by_role("tab", name=name).click()

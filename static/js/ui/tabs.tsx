@@ -1,4 +1,5 @@
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import styles from "./tabs.module.css";
 
 export interface Tab {
@@ -16,6 +17,7 @@ interface Props {
 
 /** A row of tabs. It's one stop for the Tab key, and the arrow keys move within it. */
 export function Tabs({ label, tabs, selected, onSelect }: Props): VNode {
+  const [focused, setFocused] = useState("");
   const current = Math.max(
     0,
     tabs.findIndex(({ id }) => id === selected),
@@ -38,7 +40,11 @@ export function Tabs({ label, tabs, selected, onSelect }: Props): VNode {
           type="button"
           role="tab"
           data-tab={tab.id}
-          aria-selected={tab.id === selected}
+          aria-current={tab.id === selected || undefined}
+          // Orca speaks any tab that becomes selected, wherever the focus is.
+          aria-selected={tab.id === selected && tab.id === focused}
+          onFocus={() => setFocused(tab.id)}
+          onBlur={() => setFocused("")}
           tabIndex={index === current ? 0 : -1}
           onClick={(event) => onSelect(tab.id, event.detail > 0)}
         >

@@ -16,7 +16,7 @@ export function FileTabs({ editor }: { editor: Editor }): VNode {
   const row = useRef<HTMLDivElement>(null);
 
   useLayoutEffect(() => {
-    row.current!.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest", inline: "nearest" });
+    row.current!.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest", inline: "nearest" });
   }, [files.target.name]);
 
   async function select(name: string, isPointer: boolean): Promise<void> {
