@@ -48,26 +48,30 @@ controls:
     kind: tap
     each: pods("raffle").filter(p, p.ready && p.status == "Running").map(p, p.name)
     run: ["kubectl exec {item} -c page -- curl -s localhost:9000"]
-  place:
-    kind: drag
-    each: '["tickets"]'
-    value: '[deployment("web").images.size() > 1 ? "web" : "raffle"]'
-    runs:
-      web: [*remove, *add]
-      raffle:
-        - >-
-          kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/1"}]'
-        - >-
-          kubectl patch deployment raffle --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/-",
-          "value":{"name":"tickets","image":"ghcr.io/shop/tickets:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}}]'
-  folder:
+  tickets:
     kind: choice
-    options: [/shared, "{folder}", /prizes]
-    value: object("Deployment", "raffle").spec.template.spec.containers[0].volumeMounts[0].mountPath
-    run:
-      - >-
-        kubectl patch deployment raffle --type=json
-        -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"{value}"}]'
+    value: 'deployment("raffle").images.exists(i, i.contains("tickets")) ? "together" : "apart"'
+    runs:
+      together:
+        - >-
+          kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"tickets","image":"ghcr.io/shop/tickets:1.0"}]}}}}'
+        - kubectl delete deployment tickets
+      apart:
+        - >-
+          kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"tickets","$patch":"delete"}]}}}}'
+        - kubectl create deployment tickets --image=ghcr.io/shop/tickets:1.0
+  prize:
+    kind: choice
+    value: 'deployment("raffle").images.exists(i, i.contains("prize")) ? "together" : "apart"'
+    runs:
+      together:
+        - >-
+          kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"prize","image":"ghcr.io/shop/prize:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}]}}}}'
+        - kubectl delete deployment prize
+      apart:
+        - >-
+          kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"prize","$patch":"delete"}]}}}}'
+        - kubectl create deployment prize --image=ghcr.io/shop/prize:1.0
 
 steps:
   - id: move
@@ -240,13 +244,13 @@ steps:
     rule: {about: crash/after}
 
   - id: your-turn
-    figures: [pod web raffle volumes]
-    controls: [place, replicas, folder]
+    figures: [pod raffle tickets prize volumes]
+    controls: [tickets, prize, replicas]
     explanations: always
     challenge:
       speed: 4
       hints_done:
-        - 'deployment("raffle").images.size() > 1 && deployment("raffle").replicas == 1'
+        - 'deployment("tickets").exists && !deployment("prize").exists'
 
   - id: settings
     optional: true

@@ -1,6 +1,6 @@
 # The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 11
-minutes: 14
+minutes: 15
 picture: way-in
 lab: {scenario: default, adds: ./page.yaml}
 earned: [pod, service, deployment, ingress]
@@ -50,6 +50,7 @@ steps:
       near:
         narrow: '["bike", "hat"].filter(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-")).size() == 1'
         taken: '["shop.local/", "shop.local/cart"].exists(p, p in ingress("prize").paths)'
+        split: 'ingress("prize").paths.exists(p, ["bike", "hat"].exists(link, ("shop.local/cart/win/" + link).startsWith(p) && !("shop.local/cart/win/" + link + "/").startsWith(p + "/") && !p.endsWith("/")))'
         missed: 'ingress("prize").exists && !request("http://shop.local/cart/win/bike").pod.startsWith("page-")'
       progress: [narrow]
       solution: [*prefix]
@@ -58,6 +59,7 @@ steps:
       half:
         narrow: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win/bike*=page:80"]
         taken: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart*=page:80"]
+        split: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/wi*=page:80"]
         missed: [kubectl create ingress prize --class=nginx "--rule=shop.local/win*=page:80"]
     after: {}
 
@@ -78,6 +80,25 @@ steps:
       solution: [*clear, *exact]
       also:
         - [kubectl delete ingress prize, kubectl create ingress exact --class=nginx --rule=shop.local/cart/win=page:80]
+      half:
+        gone: [*clear]
+    after: {}
+
+  - id: winter
+    figures: ["ingress http://shop.local/cart/winter plain web cart page"]
+    controls: [type]
+    predict:
+      right: b
+      outcomes:
+        a: 'request("http://shop.local/cart/winter").pod.startsWith("page-")'
+        b: 'request("http://shop.local/cart/winter").pod.startsWith("cart-")'
+        c: 'request("http://shop.local/cart/winter").pod.startsWith("web-")'
+    do:
+      goal: 'request("http://shop.local/cart/win/7").pod.startsWith("page-")'
+      holds: 2s
+      solution: [*clear, *prefix]
+      also:
+        - [*clear, kubectl create ingress open --class=nginx "--rule=shop.local/cart/win/*=page:80"]
       half:
         gone: [*clear]
     after: {}
@@ -112,21 +133,25 @@ steps:
     after: {light: [service/page]}
 
   - id: own
-    figures: ["ingress http://raffle.local/ ports plain page"]
+    start: new
+    lab: {scenario: default, adds: ./domain.yaml}
+    figures: ["ingress http://raffle.local/ ports plain web page"]
     do:
       control: editor own.yaml
       line: "path: "
       goal: 'curl("", "http://raffle.local/")[0].startsWith("page-")'
       holds: 2s
       near:
-        path: 'ingress("own").exists && !("raffle.local/" in ingress("own").paths)'
+        path: >-
+          ingress("own").exists && !("raffle.local/" in ingress("own").paths)
+          && (!("raffle.local/page" in ingress("own").paths) || request("http://raffle.local/page").code == 200)
         port: '"raffle.local/" in ingress("own").paths && curl("", "http://raffle.local/") == [""]'
       solution: [kubectl apply -f own-right.yaml]
       also:
         - [kubectl create ingress prize --class=nginx "--rule=raffle.local/*=page:80"]
       half:
-        path: [kubectl apply -f own.yaml]
-        port: [kubectl create ingress own --class=nginx "--rule=raffle.local/*=page:8080"]
+        path: [kubectl delete ingress own, kubectl create ingress own --class=nginx "--rule=raffle.local/page*=page:80"]
+        port: [kubectl delete ingress own, kubectl create ingress own --class=nginx "--rule=raffle.local/*=page:8080"]
     after: {light: [service/page]}
 
   - id: stop
@@ -179,7 +204,7 @@ steps:
 
   - id: summary
     start: stop
-    figures: ["ingress http://shop.local/raffle/7 web cart pay page"]
+    figures: ["ingress http://raffle.local/ web cart pay page"]
     rule: {about: summary/rule}
 
   - id: your-turn

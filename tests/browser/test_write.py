@@ -99,9 +99,14 @@ def test_a_phones_lever_applies_each_choice_and_keeps_the_picture(visit: Visit) 
     for blank in page.get_by_role("list", name="raffle.yaml").get_by_role("button").all():
         expect(blank).to_be_in_viewport(ratio=0.9)
     expect(page.locator("#place [data-matched]")).to_be_in_viewport(ratio=0.9)
+    learner.wait_for_server()
+    page.reload()
+    expect(page.get_by_role("list", name="raffle.yaml")).to_contain_text("name: cart")
+    page.get_by_role("button", name="name: cart").tap()
     tap(page, "page")
 
     expect(learner.column).to_have_attribute("data-at", "rule/after")
+    expect(learner.column).not_to_contain_text("We kept a copy")
     expect(learner.column.get_by_role("blockquote")).to_contain_text("fit on my flyers")
 
 
@@ -115,7 +120,7 @@ def test_a_phones_challenge_opens_with_its_lever_or_its_controls(visit: Visit) -
     expect(file.get_by_text("name: site")).to_be_in_viewport(ratio=0.9)
 
     visitor.open_challenge("two-programs-one-address")
-    page.get_by_role("button", name="Move to raffle pod").tap()
+    page.locator("[data-control=prize]").get_by_role("button", name="In page").tap()
     expect(page.locator("#place [data-file]")).to_have_text("prize.txt")
     expect(page.get_by_role("tab")).to_have_count(0)
 

@@ -10,34 +10,19 @@ images:
     base: alpine
     programs: curl
     ports: 9000
-    creates:
-      /shared/prize.txt: "Ticket number 3 wins a bicycle.\n"
     pages:
       /: {body: "ticket number ${requests}\n"}
+  - name: ghcr.io/shop/prize
+    base: alpine
+    ports: 9100
+    creates:
+      /shared/prize.txt: "Ticket number 3 wins a bicycle.\n"
 # Recreate keeps old and new pods from crowding the picture together.
 manifests: |
   apiVersion: apps/v1
   kind: Deployment
-  metadata: {name: web}
-  spec:
-    replicas: 3
-    strategy: {type: Recreate}
-    selector: {matchLabels: {app: web}}
-    template:
-      metadata: {labels: {app: web}}
-      spec:
-        terminationGracePeriodSeconds: 1
-        containers:
-          - name: web
-            image: shop.local/web:1.4
-          - name: tickets
-            image: ghcr.io/shop/tickets:1.0
-  ---
-  apiVersion: apps/v1
-  kind: Deployment
   metadata: {name: raffle}
   spec:
-    replicas: 2
     strategy: {type: Recreate}
     selector: {matchLabels: {app: raffle}}
     template:
@@ -48,4 +33,19 @@ manifests: |
         containers:
           - name: page
             image: ghcr.io/shop/page:1.0
-            volumeMounts: [{name: shared, mountPath: /shared}]
+            volumeMounts: [{name: shared, mountPath: /prizes}]
+          - name: tickets
+            image: ghcr.io/shop/tickets:1.0
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: prize}
+  spec:
+    selector: {matchLabels: {app: prize}}
+    template:
+      metadata: {labels: {app: prize}}
+      spec:
+        terminationGracePeriodSeconds: 1
+        containers:
+          - name: prize
+            image: ghcr.io/shop/prize:1.0

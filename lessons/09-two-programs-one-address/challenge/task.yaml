@@ -4,59 +4,54 @@ kind: build
 minutes: 3
 lab: {scenario: default, adds: ./apps.yaml, control_plane: 1}
 choices:
-  folder: [/gifts, /goods, /items]
-healthy: [raffle, web]
+  count: ["2", "3"]
+healthy: [raffle]
 may_break:
-  replicas raffle: Only one tickets container may run.
+  replicas raffle: The task is to scale it.
+  deleted Deployment/prize: Its container moves into the raffle's pod.
 checks:
-  single:
+  scaled:
     points: 1
+    expect: deployment("raffle").ready >= {count} && deployment("raffle").images.exists(i, i.contains("page"))
+    within: 30s
+  single:
     do: [wait 10s]
     expect: >-
       objects("Pod").filter(p, pod(p.metadata.name).ready && p.spec.containers.exists(c, c.image.contains("tickets"))).size() == 1
-    within: 10s
+    within: 30s
     near:
-      in-web: deployment("web").images.exists(i, i.contains("tickets"))
-      several: deployment("raffle").replicas > 1 && deployment("raffle").images.exists(i, i.contains("tickets"))
+      copied: deployment("raffle").replicas > 1 && deployment("raffle").images.exists(i, i.contains("tickets"))
   shared:
     points: 1
     do: [wait 5s]
-    expect: file("raffle", "{folder}/prize.txt", "page").contains("bicycle")
+    expect: file("raffle", "/prizes/prize.txt", "page").contains("bicycle")
     within: 10s
     near:
-      apart: '!deployment("raffle").images.exists(i, i.contains("tickets"))'
-      path: '["/shared", "/prizes"].exists(each, file("raffle", each + "/prize.txt", "page") != "")'
+      apart: '!deployment("raffle").images.exists(i, i.contains("prize"))'
 result:
-  checks: [single]
-  measure: objects("Pod").filter(p, p.spec.containers.exists(c, c.image.contains("tickets"))).size()
-  better: lower
+  checks: [shared]
+  measure: pods("raffle").filter(p, file(p.name, "/prizes/prize.txt", "page") != "").size()
+  better: higher
 solution:
-  - &remove >-
-    kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/1"}]'
-  - &add >-
-    kubectl patch deployment raffle --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/-",
-    "value":{"name":"tickets","image":"ghcr.io/shop/tickets:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}}]'
-  - &one kubectl scale deployment raffle --replicas=1
-  - &mount >-
-    kubectl patch deployment raffle --type=json
-    -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"{folder}"}]'
+  - &out >-
+    kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"tickets","$patch":"delete"}]}}}}'
+  - &own kubectl create deployment tickets --image=ghcr.io/shop/tickets:1.0
+  - &in >-
+    kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"prize","image":"ghcr.io/shop/prize:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}]}}}}'
+  - &delete kubectl delete deployment prize
+  - &scale kubectl scale deployment raffle --replicas={count}
 also:
-  - - *one
-    - *remove
+  - - *own
+    - *scale
     - >-
-      kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[
-      {"name":"page","volumeMounts":[{"name":"shared","mountPath":"{folder}"}]},
-      {"name":"tickets","image":"ghcr.io/shop/tickets:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}]}}}}'
+      kubectl patch deployment raffle --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/1",
+      "value":{"name":"prize","image":"ghcr.io/shop/prize:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}}]'
 partial:
-  two-replicas:
-    earns: [shared]
-    do: [*remove, *add, *mount]
-    says: {single: several}
-  left-in-web:
+  all-together:
     earns: []
-    do: [*one, *mount]
-    says: {single: in-web, shared: apart}
-  the-same-path:
-    earns: [single]
-    do: [*remove, *add, *one]
-    says: {shared: path}
+    do: [*in, *delete, *scale]
+    says: {single: copied}
+  all-apart:
+    earns: [scaled]
+    do: [*out, *own, *scale]
+    says: {shared: apart}

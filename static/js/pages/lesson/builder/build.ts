@@ -15,6 +15,7 @@ import {
   isFilled,
   isSource,
   nextBlank,
+  picksIn,
 } from "./pieces.ts";
 
 type PicksByPart = Record<string, Picks>;
@@ -116,6 +117,15 @@ export class Build {
   pick(picks: Picks): void {
     const progress = this.#current();
     this.#progress = { ...progress, picks: { ...progress.picks, [this.#partKey]: picks } };
+  }
+
+  /** Show the choices that a step's file was left with, as after a reload. */
+  resume(): void {
+    const { file } = this;
+    const { challenge, dock } = this.player;
+    if (!file || challenge || this.picks.length || dock.files.target.name !== file.name) return;
+    const picks = picksIn(file, dock.files.text);
+    if (picks && dock.files.text !== fileText(file, [])) this.pick(picks);
   }
 
   select(line: number): void {
@@ -226,7 +236,8 @@ export class Build {
     const [{ name, applies }, text, { task }] = [part, fileText(part, this.picks), this.#current()];
     const { picks } = this;
     const replaced = await dock.file.restore(name, text, "builder");
-    if (replaced && replaced !== this.#built.get(name)) await player.act("keep", { step, files: { [name]: replaced } });
+    const isOwnWork = replaced && replaced !== this.#built.get(name) && !picksIn(part, replaced);
+    if (isOwnWork) await player.act("keep", { step, files: { [name]: replaced } });
     this.#built.set(name, text);
     const isAccepted = await (applies || editor.isFile ? editor.send() : files.saveOpen());
     if (files.error) throw new Error(files.error);

@@ -1,7 +1,7 @@
 // A lever for one blank of a file at a time, below the part of the file that has the blanks. The picture stays in view.
 
 import type { VNode } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { t } from "../../../words.js";
 import type { Player } from "../player.ts";
@@ -11,13 +11,22 @@ import { type FilePieces, blanksOf, indentOf, itemLines } from "./pieces.ts";
 /** Where indentation is the exercise, the choices differ only in their spaces. */
 const showSpaces = (choice: string) => choice.replace(/^ +/, (spaces) => "·".repeat(spaces.length));
 
-export function FileLever({ player: { dock }, part }: { player: Player; part: FilePieces }): VNode {
+export function FileLever({ player: { coach, dock }, part }: { player: Player; part: FilePieces }): VNode {
   const { build } = dock;
   const { picks, blank: selected } = build;
   const file = useRef<HTMLOListElement>(null);
   const line = part.lines[selected];
   const chosen = picks[selected] ?? line.initial;
   const blanks = blanksOf(part);
+
+  useEffect(() => build.resume(), [dock.files.text]);
+
+  // The lever moves to the line that new feedback is about.
+  useEffect(() => {
+    const names = [...document.querySelectorAll("#coach code")].map((code) => code.textContent.split(":")[0]);
+    const named = blanks.filter((index) => names.includes(part.lines[index].prefix.match(/(\w+): /)?.[1] ?? ""));
+    if (named.length && !named.includes(selected)) build.select(named[0]);
+  }, [coach.message?.name, coach.message?.symptom]);
 
   // The view reaches as far as it can into the next blanks and this one's list item. The lines above fill the rest.
   useLayoutEffect(() => {

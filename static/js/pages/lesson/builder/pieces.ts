@@ -49,5 +49,16 @@ export const isSource = (file: string): boolean => !/\.ya?ml$|Dockerfile$/.test(
 
 export const isFilled = (part: FilePieces, picks: Picks): boolean => nextBlank(part, picks) < 0;
 
+/** Return the picks that make a text, or nothing if it has anything else in it. */
+export function picksIn({ lines }: FilePieces, text: string): Picks | undefined {
+  const rows = text.split("\n");
+  const picks = lines.map(({ prefix }, index) => rows[index]?.slice(prefix.length));
+  const isBuilt = lines.every(
+    ({ prefix, choices }, index) =>
+      rows[index]?.startsWith(prefix) && (choices.length ? choices.includes(picks[index]) : !picks[index]),
+  );
+  return isBuilt && rows.length === lines.length ? picks : undefined;
+}
+
 export const fileText = ({ lines }: FilePieces, picks: Picks): string =>
   lines.map(({ prefix, initial }, index) => prefix + (picks[index] ?? initial)).join("\n");

@@ -31,11 +31,13 @@ export function reopenButton({ dock }: Player): VNode | false {
 export function Feedback({ player, children }: { player: Player; children?: ComponentChildren }): VNode {
   // A long error would push the advice about it out of view.
   const { hasFailed } = player.controls;
+  // News of progress has replaced that error.
+  const isPast = player.isPhone && player.coach.message?.tone === "progress";
   return (
     <>
       {!hasFailed && <ControlResult player={player} />}
       {player.hint && children ? children : <CoachCard player={player} />}
-      {hasFailed && <ControlResult player={player} />}
+      {hasFailed && !isPast && <ControlResult player={player} />}
     </>
   );
 }
