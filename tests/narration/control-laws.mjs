@@ -10,6 +10,7 @@ const majorityOf = ({ etcdVoters }) => Math.floor(etcdVoters.length / 2) + 1;
 /** When each of the vote's claims is true. An election's claims are the caption's, which has its own laws. */
 const VOTE_CLAIMS = {
   saved: (truth, { n }) => truth.writes && n >= majorityOf(truth),
+  barely: (truth, { n }) => truth.writes && n === majorityOf(truth) && !truth.spare,
   waiting: (truth) => truth.writes,
   "can-lose": (truth, { spare }) => truth.writes && spare === truth.spare,
   "no-spare": (truth) => truth.writes && !truth.spare,

@@ -9,11 +9,13 @@ import { number, t } from "../../words.js";
 import { nameOf } from "../figures/kit/view.ts";
 import styles from "./image-layers.module.css";
 import * as model from "./image-model.ts";
-import { Cube } from "./kit/art.tsx";
+import { Cube, Plate } from "./kit/art.tsx";
 import { Container } from "./machine-tenants.tsx";
 
 const MB = 1e6;
 const TENANTS_MAX = 3;
+/** A box around layers has one color, so that theirs stand out. */
+const BOX_COLOR = "var(--app-6)";
 /** A longer tag may wrap. */
 const UNBROKEN_MAX = 12;
 
@@ -67,12 +69,29 @@ interface LayersProps {
   /** The colors are enough where the same layers are named beside it. */
   hasLabels?: boolean;
   isSmall?: boolean;
+  /** Draws a container around its layers, if no other shares them. */
+  isBoxed?: boolean;
   /** Draws a container's writable layer even if it has no files. */
   showsEmpty?: boolean;
 }
 
 /** A layer that images share is drawn once, below all of them. What runs from an image stands on its stack. */
-export function Layers({ stacks, colorOf, hasSizes, hasLabels, isSmall, showsEmpty }: LayersProps): VNode {
+export function Layers({ isBoxed, ...props }: LayersProps): VNode {
+  const { stacks, colorOf, hasSizes, hasLabels, isSmall, showsEmpty } = props;
+  const [{ tenants: [only] = [] } = {}] = stacks;
+  if (isBoxed && stacks.length === 1 && only) {
+    return (
+      <Container tenant={{ ...only, color: BOX_COLOR }} class={styles.box}>
+        <Plate>
+          <span>
+            {t("container")} <b>{only.name}</b>
+          </span>
+          {only.problem && <span data-level="warn">{only.problem}</span>}
+        </Plate>
+        <Layers {...props} stacks={[{ ...stacks[0], tag: undefined, tenants: [] }]} showsEmpty={hasLabels} />
+      </Container>
+    );
+  }
   const { columns, rows } = strata(stacks) as unknown as {
     columns: model.Stack[];
     rows: { layer: Layer; from: number; to: number }[][];
@@ -82,7 +101,6 @@ export function Layers({ stacks, colorOf, hasSizes, hasLabels, isSmall, showsEmp
       {columns.map(({ key, tag, tenants = [], written, layers }, i) => (
         <div key={key} class={styles.top} style={{ gridArea: `1 / ${i + 1} / ${rows.length - layers.length + 2}` }}>
           {tag && (hasLabels || !tenants.length) && <Tag name={tag} />}
-          {!isSmall && !hasLabels && tenants.length > 0 && <b>{t("container")}</b>}
           {!isSmall && tenants[0]?.problem && <span data-level="warn">{tenants[0].problem}</span>}
           <div>
             {tenants.slice(0, TENANTS_MAX).map((tenant, j) => {

@@ -68,7 +68,7 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
   // A layer has the same color wherever it is, and a changed layer gets a new one.
   const colorOf: ColorOf = (layer) => `var(--${COLORS.at(palette.indexOf(model.identityOf(layer)) % COLORS.length)})`;
   const made = model.layersByLine(lines ?? [], built?.layers ?? []);
-  // A lesson teaches each line and each transfer. Elsewhere, they are details.
+  // A lesson teaches each transfer. Elsewhere, they are details.
   const isFull = !opened || store.hasDetails;
   const underWay = (work?: Rows["work"]) => (isFull || work?.done === false ? work : undefined);
   const hasSizes = store.hasDetails || !has("registry");
@@ -101,6 +101,7 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
     >
       <div class={styles.journey} data-brief={!isFull || undefined}>
         <Ground />
+        {opened && store.hasDetails && <p class={styles.note}>{t("Sizes are before compression.")}</p>}
         {hasSource && (
           <Thing names={[builder]} class={styles.source} data-wide={!has("registry") || undefined}>
             {has("code") && source && (
@@ -116,17 +117,14 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
               </Board>
             )}
             {has("dockerfile") && (
-              <Board names={["dockerfile"]} class={styles.file} data-easel>
+              <Board names={["dockerfile"]} class={styles.file} data-recipe>
                 <b>Dockerfile</b>
                 {journey.lines?.length === 0 && <span data-level="warn">{t("Docker can’t read this file yet.")}</span>}
-                {lines?.map(
-                  ({ text }, i) =>
-                    (isFull || /^(FROM|RUN|COPY|ADD)/i.test(text)) && (
-                      <code key={i} style={{ "--tone": made[i] ? colorOf(made[i]) : "transparent" }}>
-                        {text}
-                      </code>
-                    ),
-                )}
+                {lines?.map(({ text }, i) => (
+                  <code key={i} style={{ "--tone": made[i] ? colorOf(made[i]) : "transparent" }}>
+                    {text}
+                  </code>
+                ))}
               </Board>
             )}
             {has("image") && (
@@ -154,7 +152,6 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
               <b data-term="registry">
                 {host === model.DOCKER_HUB ? <Glyph name="cloud" /> : <small>{t("Registry")}</small>} {host}
               </b>
-              {!isFull && host === model.DOCKER_HUB && <i class={styles.shelf} />}
               <Layers
                 stacks={registry}
                 colorOf={colorOf}
@@ -181,6 +178,7 @@ export default function ImageCloseUp({ words }: FigureProps): VNode {
                     hasSizes={!has("registry")}
                     hasLabels={isFull && !isInCluster}
                     isSmall={isInCluster}
+                    isBoxed={Boolean(opened) && !isInCluster}
                     showsEmpty={has("writable")}
                   />
                   {hasSizes && !isInCluster && (

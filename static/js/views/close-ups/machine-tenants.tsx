@@ -1,6 +1,6 @@
 // What stands on a machine's operating system: virtual machines, containers and pods.
 
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { classes } from "../../cluster/box.tsx";
 import { between, number, span, t } from "../../words.js";
 import { Glyph } from "../figures/kit/glyph.tsx";
@@ -10,6 +10,8 @@ import { Crate, Cube } from "./kit/art.tsx";
 import { isRunning, type Tenant } from "./machine-model.ts";
 import styles from "./machine-tenants.module.css";
 
+const GIB = 2 ** 30;
+
 const mebibytes = (bytes: number): string => `${number(Math.round(bytes / 2 ** 20))} MiB`;
 
 /** An app is a window. */
@@ -18,17 +20,29 @@ export const AppWindow = ({ color, ...rest }: ThingProps & { color: string }): V
 );
 
 /** It carries the same app as a virtual machine would, and no operating system. */
-export function Container({ tenant, name, class: size }: { tenant: Tenant; name?: string; class: string }): VNode {
+export function Container(props: {
+  tenant: Tenant;
+  name?: string;
+  class: string;
+  children?: ComponentChildren;
+}): VNode {
+  const { tenant, name, class: size, children } = props;
   const { object, color, status, label } = tenant;
   const state = status === "bad" ? "down" : isRunning(tenant) ? "running" : "idle";
   return (
-    <Thing object={object} title={label} data-phase={status} {...(name ? { label } : { "aria-label": label })}>
+    <Thing
+      object={object}
+      title={label}
+      data-phase={status}
+      {...(name || children ? { label } : { "aria-label": label })}
+    >
       <Crate color={color} state={state} class={size}>
         {name && (
           <AppWindow color={color} data-idle={state !== "running" || undefined}>
             <b>{name}</b>
           </AppWindow>
         )}
+        {children}
       </Crate>
     </Thing>
   );
@@ -55,7 +69,7 @@ export function Vm({ vm, system, hasPrice }: { vm: Tenant; system: string; hasPr
   const isDetailed = view.store.hasDetails && hasPrice;
   const elapsed = readyAt ? between(since, view.now) : 0;
   return (
-    <div class={styles.stall} data-lamp={(hasPrice && status === "ok") || undefined}>
+    <div class={styles.stall} style={{ "--app-gib": memory / GIB, "--guest-gib": guest / GIB }}>
       {hasPrice && <Price kind={isDetailed ? name : "VM"} bytes={memory + guest} />}
       <Thing object={object} names={[name, `pod/${app}`]} label={label} class={styles.vm} data-phase={status}>
         <AppWindow color={color} data-idle={status !== "ok" || undefined}>
@@ -65,9 +79,8 @@ export function Vm({ vm, system, hasPrice }: { vm: Tenant; system: string; hasPr
           <Glyph name="gear" /> <b>{system}</b> {readyAt ? span(elapsed) : problem}
           {isDetailed && !readyAt && guest > 0 && <span>{mebibytes(guest)}</span>}
         </span>
-        {isDetailed && <span class={styles.hypervisor}>{t("hypervisor")}</span>}
       </Thing>
-      <Door of={vm} />
+      {isDetailed && <span class={styles.hypervisor}>{t("hypervisor")}</span>}
     </div>
   );
 }
@@ -80,7 +93,11 @@ export function Stall({ group, hasPrice }: { group: Tenant[]; hasPrice: boolean 
   const isNamedInside = !isPod && isAlone && hasPrice;
   const pod = isPod && isAlone && store.hasDetails && store.table("pod")[object[1]];
   return (
-    <div class={styles.stall} data-lamp={(hasPrice && status === "ok") || undefined}>
+    <div
+      class={styles.stall}
+      style={{ "--app-gib": memory / GIB }}
+      data-lamp={(isPod && hasPrice && status === "ok") || undefined}
+    >
       {isNamedInside ? (
         <Price kind={t("container")} bytes={memory} />
       ) : (

@@ -9,7 +9,7 @@ import { amount } from "../stage/model/amounts.ts";
 import { sum } from "../stage/model/scene.ts";
 import { ratesByService } from "../stage/model/traffic.ts";
 import { Power } from "../stage/parts.tsx";
-import { Ground, Trees } from "./kit/art.tsx";
+import { Ground } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { Roads, STREET } from "./kit/roads.tsx";
@@ -37,9 +37,11 @@ export default function MachineCloseUp({ words }: FigureProps): VNode {
   const isAboutLibraries = words.includes("libraries");
   const claim = claimOf(machines);
   const rates = Object.values(ratesByService(store));
+  // Beside a VM, the picture is about size, and everything stands right on the kernel.
+  const hasStreet = Boolean(opened) && !machines[0].vms.length;
   const roads = tenants.flatMap(({ object: [, key], color, status }) => {
     const rate = sum(rates.map(({ pods }) => pods[key] ?? 0));
-    return opened && rate && status === "ok" ? { stops: [STREET, `aisle ${key}`, `door ${key}`], color, rate } : [];
+    return hasStreet && rate && status === "ok" ? { stops: [STREET, `aisle ${key}`, `door ${key}`], color, rate } : [];
   });
   const { name, kind, isOff } = machines[0];
   return (
@@ -73,9 +75,8 @@ export default function MachineCloseUp({ words }: FigureProps): VNode {
     >
       <Roads roads={roads} class={styles.street}>
         <Ground />
-        {opened && <Trees class={styles.trees} />}
         {machines.map((machine) => (
-          <House key={machine.name} machine={machine} hasStreet={Boolean(opened)}>
+          <House key={machine.name} machine={machine} hasStreet={hasStreet}>
             {isAboutLibraries ? (
               <Libraries containers={machine.sharers} />
             ) : (
@@ -123,12 +124,17 @@ function Systems({ machine, words, isAlone }: FigureProps & { machine: Machine; 
   const { store } = useView();
   const { vms, sharers, kernel } = machine;
   const namesKernel = words.includes("kernel");
+  const isComparing = Boolean(subjectOf(words)) && vms.length > 0;
   const count = vms.length + sharers.length;
   const isCrowded = count > (isAlone ? NAMED_MAX : NAMED_MAX - 2);
   const groups = isCrowded ? groupAlike(sharers) : sharers.map((each) => [each]);
   return (
     <>
-      <div class={styles.wall} style={{ "--count": Math.max(1, 1.2 * vms.length + sharers.length) }}>
+      <div
+        class={styles.wall}
+        style={{ "--count": Math.max(1, 1.2 * vms.length + sharers.length) }}
+        data-to-scale={(isComparing && !isCrowded) || undefined}
+      >
         {groups.map((group) => (
           <Stall key={group[0].object[1]} group={group} hasPrice={!isCrowded} />
         ))}
@@ -137,8 +143,8 @@ function Systems({ machine, words, isAlone }: FigureProps & { machine: Machine; 
         ))}
       </div>
       <Thing names={["system"]} class={styles.system}>
-        <Glyph name="gear" /> <b>{namesKernel ? t("kernel") : t("Operating system")}</b>{" "}
-        {!namesKernel && vms.length > 0 && sharers.length > 0 && <span>({t("kernel")})</span>}{" "}
+        <Glyph name="gear" />{" "}
+        <b>{namesKernel ? t("kernel") : isComparing ? t("The server’s kernel") : t("Operating system")}</b>{" "}
         {(namesKernel || store.hasDetails) && sharers.length > 0 && <code>{kernel}</code>}
       </Thing>
       {!namesKernel && <Memory machine={machine} />}

@@ -5,24 +5,18 @@ import { describeAssumption } from "../../cluster/autoscaling.ts";
 import { t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
 import { nameOf, useView } from "../figures/kit/view.ts";
-import { Icon } from "../stage/icons.tsx";
 import { Board } from "./kit/art.tsx";
 import { Office } from "./kit/office.tsx";
 import styles from "./scaling-desk.module.css";
 import { decimal, type Metric, resultOf, type Scaling, statusOf } from "./scaling-model.ts";
 
-const SLOTS_MAX = 24;
-
 /** The autoscaler, and the Deployment whose number it sets. */
 export function Desk(props: { scaling: Scaling; metric: Metric; showsSpec: boolean }): VNode {
   const [{ key, autoscaler, wanted, needed, ready }, { sum }] = [props.scaling, props.metric];
   const { min = 0, max = wanted } = autoscaler ?? {};
-  const count = Math.max(max, wanted);
-  const slotOf = (i: number) => (i < Math.min(ready, wanted) ? "up" : i < needed ? "wanted" : "free");
   return (
     <Office class={styles.office}>
       <Thing class={styles.reading} data-term="autoscaler" data-off={!autoscaler || undefined}>
-        <Icon name="autoscaler" />
         <b>{t("Autoscaler")}</b>
         {!autoscaler && <span>{t("Off")}</span>}
         {autoscaler && (
@@ -44,13 +38,6 @@ export function Desk(props: { scaling: Scaling; metric: Metric; showsSpec: boole
         <span class={styles.count}>
           <span>{t("Ready")}</span> <b data-level={ready < needed ? "warn" : undefined}>{ready}</b>
         </span>
-        {count <= SLOTS_MAX && (
-          <span class={styles.slots} aria-hidden="true">
-            {Array.from({ length: count }, (_, i) => (
-              <i key={i} data-slot={slotOf(i)} />
-            ))}
-          </span>
-        )}
         {autoscaler && (
           <span class={styles.range}>
             <span>{t("min {n}", { n: min })}</span> <span>{t("max {n}", { n: max })}</span>
@@ -68,34 +55,37 @@ function Wait({ heldUntil, isHeld }: { heldUntil: number | null; isHeld: boolean
   return seconds > 0 ? <small>{t("scales down in {time}", { time })}</small> : null;
 }
 
-export function Formula({ scaling, metric }: { scaling: Scaling; metric: Metric }): VNode {
+export function Formula(props: { scaling: Scaling; metric: Metric; isBrief: boolean }): VNode {
+  const { scaling, metric, isBrief } = props;
   const { store } = useView();
   const { sum, label, format, formatSum = format, fromSum } = metric;
   const result = sum && !sum.trouble && resultOf(sum, scaling.autoscaler!.min);
-  const term = (value: string | number, caption: string) => (
+  const term = (value: string | number, caption: string, color?: string) => (
     <span>
-      <b>{value}</b> <small>{caption}</small>
+      <b style={{ color }}>{value}</b> <small>{caption}</small>
     </span>
   );
   return (
-    <Thing names={["formula"]} class={styles.formula}>
+    <Thing names={["formula"]} class={styles.formula} data-brief={isBrief || undefined}>
       {result && (
         <div>
-          {term(sum.pods, t("pods"))}×{term(formatSum(fromSum(sum.used)), label)}÷
-          {term(formatSum(fromSum(sum.target)), t("target"))}=
+          {term(sum.pods, t("pods"))}×{term(formatSum(fromSum(sum.used)), isBrief ? t("average") : label)}÷
+          {term(formatSum(fromSum(sum.target)), t("target"), "var(--raft)")}=
           {result.adjustment && <>{term(decimal(sum.exact), result.adjustment)}→</>}
           <span>
-            <b data-needed>{result.replicas}</b> <small>{t("needed")}</small>
+            <b data-needed>{result.replicas}</b> <small>{isBrief ? t("pods") : t("needed")}</small>
           </span>
         </div>
       )}
-      <p>
-        {result && store.hasDetails && sum.used !== sum.measured ? (
-          describeAssumption(sum)
-        ) : (
-          <Status scaling={scaling} metric={metric} />
-        )}
-      </p>
+      {!(isBrief && result) && (
+        <p>
+          {result && store.hasDetails && sum.used !== sum.measured ? (
+            describeAssumption(sum)
+          ) : (
+            <Status scaling={scaling} metric={metric} />
+          )}
+        </p>
+      )}
     </Thing>
   );
 }

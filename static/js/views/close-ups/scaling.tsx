@@ -35,7 +35,7 @@ const GAUGES_MAX = 12;
 /** A lesson's traffic stays low, so its lever is coarser and shorter. */
 const LESSON_RANGE = { max: 600, step: 20 };
 /** The gauges end at the first of these that holds every pod's usage, as a share of its request or of twice the target. */
-const TOPS = [1.25, 1.5, 2, 3];
+const TOPS = [1, 1.25, 1.5, 2, 3];
 
 /** A longer name doesn't fit on the signpost. The office still spells out the app's. */
 const SIGN_LENGTH_MAX = 5;
@@ -68,11 +68,19 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
   });
   if (level === "bad") roads.push({ stops: [STREET, "gate"], color, rate: rateAt(store, service).errors, fails: true });
   const isExplained = !subject || store.hasDetails;
-  const showsRequest = isExplained && metric.isPercent && claim.key !== "no-request";
+  const showsRequest = metric.isPercent && claim.key !== "no-request";
   // The workers only matter to a beginner once one is down, or none has room.
   const hasRooms = store.hasDetails || shown.some(({ node, state }) => !node || state === "ghost");
+  // Pods that share the work evenly would all repeat one number.
+  const isRepeat = (pod: KeyedPod) => !isExplained && shown.find((each) => usageOf(each) === usageOf(pod)) !== pod;
   const gaugeOf = (pod: KeyedPod) => (
-    <Gauge key={pod.key} pod={pod} usage={usageOf(pod)} top={top} metric={metric} isFailing={level === "bad"} />
+    <Gauge
+      key={pod.key}
+      {...{ pod, top, metric }}
+      usage={usageOf(pod)}
+      isRepeat={isRepeat(pod)}
+      isFailing={level === "bad"}
+    />
   );
   const gaps = Array.from({ length: pods.length && missing }, (_, i) => (
     <div key={i} class={styles.column} data-missing>
@@ -95,7 +103,7 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
         data-failing={level === "bad" || undefined}
         style={{ "--app": color, "--columns": Math.max(1, shown.length + missing), "--target": metric.target / top }}
       >
-        {autoscaler && isExplained && <Formula scaling={scaling} metric={metric} />}
+        {autoscaler && <Formula scaling={scaling} metric={metric} isBrief={!isExplained} />}
         <Roads roads={roads} class={styles.shop}>
           {!showsRequest && <b class={styles.axis}>{metric.label}</b>}
           <div class={styles.street}>
@@ -117,7 +125,7 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
               })
             : shown.map(gaugeOf)}
           {hasRooms && gaps.length > 0 ? (
-            <Room name={t("needed")} count={missing} isOpen>
+            <Room name="" count={missing} isOpen>
               {gaps}
             </Room>
           ) : (
@@ -173,14 +181,22 @@ function Tube({ usage, top, text }: { usage: number | null; top: number; text: s
   );
 }
 
-function Gauge(props: { pod: KeyedPod; usage: number | null; top: number; metric: Metric; isFailing: boolean }): VNode {
+function Gauge(props: {
+  pod: KeyedPod;
+  usage: number | null;
+  top: number;
+  metric: Metric;
+  isRepeat: boolean;
+  isFailing: boolean;
+}): VNode {
   const { store } = useView();
   const { pod, usage, top, metric } = props;
-  const text = pod.state !== "ok" ? statusWord(pod.state) : usage === null ? "?" : metric.format(usage);
-  // A pod that stays within its request has nothing to worry about.
-  const isBusy = pod.cpu > 0 && pod.cpu_now > pod.cpu;
+  const text =
+    pod.state !== "ok" ? statusWord(pod.state) : usage === null ? "?" : props.isRepeat ? "" : metric.format(usage);
+  const isOverTarget = metric.target > 0 && (usage ?? 0) > metric.target * (1 + TOLERANCE);
+  const isBusy = isOverTarget || (pod.cpu > 0 && pod.cpu_now > pod.cpu);
   return (
-    <div class={styles.column} data-lit={pod.state === "ok" || undefined}>
+    <div class={styles.column}>
       <Tube usage={usage} top={top} text={pod.node ? text : ""} />
       <PodCube
         pod={pod}

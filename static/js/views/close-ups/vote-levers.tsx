@@ -7,7 +7,6 @@ import { quorumOf } from "../../core/quorum.ts";
 import { t } from "../../words.js";
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { useView } from "../figures/kit/view.ts";
-import { Icon } from "../stage/icons.tsx";
 import { Lever, placeOf, runLine, useLevers } from "./kit/lever.tsx";
 import { cableLine, proposalOf, quorumFor, resizeLine, type Vote } from "./vote-model.ts";
 import styles from "./vote-levers.module.css";
@@ -45,10 +44,7 @@ export function Cable({ vote }: { vote: Vote }): VNode {
     <div class={styles.cable} style={{ "--left": vote.sides[0].length }} data-cut={vote.isCut || undefined}>
       {toggle ? (
         <button type="button" class={styles.push} data-card="cable" data-command={line.split("\n")[0]} onClick={toggle}>
-          {!vote.isCut && <Icon name="scissors" />}
-          <span class={vote.isCut || actions?.toggleCable || store.hasDetails ? undefined : "unseen"}>
-            {vote.isCut ? t("Repair the cable") : t("Cut the cable")}
-          </span>
+          {vote.isCut ? t("Repair the cable") : t("Cut the cable")}
         </button>
       ) : (
         <span data-card="cable" data-term="cable">
@@ -83,7 +79,7 @@ export function SizeLever(): VNode {
     isOn: size === (goal?.size ?? members.length),
     onPulled: () => setGoal({ size, sentAt: members.length }),
   }));
-  return <Lever label={sizeLabel()} noteLabel={t("Can lose")} choices={choices} />;
+  return <Lever label={sizeLabel()} noteLabel={t("May be down")} choices={choices} />;
 }
 
 /** It stops at the current size, so that it doesn't answer a lesson's question. */

@@ -36,6 +36,7 @@ export interface Vote {
 
 const SENTENCES = {
   saved: (params: Count) => t("{n} of {all} nodes saved the change. That’s a majority.", params),
+  barely: (params: Count) => t("{n} of {all} nodes saved the change: a majority, with none to spare.", params),
   waiting: (params: Needs) => t("{n} of {all} nodes have saved the change. It takes {quorum}.", params),
   "can-lose": ({ spare, ...params }: Omit<Needs, "n"> & { spare: number }) =>
     many(
@@ -98,8 +99,8 @@ function claimOf(store: Store, { tallies, change, isCut }: Omit<Vote, "claim">, 
   const [news] = election(store, isElection(store.beat) ? store.beat : undefined)?.happened ?? [];
   if (news) return { key: news.key, params: news.params ?? {}, text: news.text, level: "" };
   if (!explains) return state("", "accepts");
-  if (isSaved)
-    return change!.status === "accepted" ? state("", "saved", { n, all }) : state("", "waiting", { n, all, quorum });
+  if (isSaved && change!.status !== "accepted") return state("", "waiting", { n, all, quorum });
+  if (isSaved) return state("", spare || all === 1 ? "saved" : "barely", { n, all });
   if (isCut) return state("", "one-side", { n, all });
   return spare ? state("", "can-lose", { all, quorum, spare }) : state("", "no-spare", { n, all });
 }

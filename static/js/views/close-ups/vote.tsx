@@ -23,7 +23,7 @@ export const isCloseUp = true;
 
 const OPTIONS = ["votes", "buildings", "sites", "sizes", "lever"];
 /** How much of the shop shows at the edge. */
-const NEIGHBORS = { floors: 3, pods: 2 };
+const NEIGHBORS = { floors: 3, pods: 1 };
 
 export default function VoteCloseUp({ words }: FigureProps): VNode {
   const { store, explains, actions } = useView();
@@ -38,7 +38,7 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
   const hasBuildings = shows("sites") || shows("buildings");
   const order = buildings.flatMap(([, names]) => names);
   const dragging = shows("sites") && actions?.dragControl?.();
-  const showsLeader = isWhole || shows("buildings");
+  const showsLeader = isWhole ? store.hasDetails || !vote.change : shows("buildings");
   return (
     <Frame
       part="office"
@@ -56,7 +56,9 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
           data-part="plane"
         >
           <div class={styles.desk}>
-            <b data-term="control-plane">{t("Control plane")}</b>
+            <b data-term="control-plane">
+              {t("Control plane")} {isWhole && <small>etcd</small>}
+            </b>
             {showsChange && <Slip vote={vote} isWhole={isWhole} />}
             {apps.map((name) => (
               <App key={name} name={name} vote={vote} />

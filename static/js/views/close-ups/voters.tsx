@@ -87,6 +87,8 @@ export function Member({ name, vote, showsLeader }: { name: string; vote: Vote; 
     command: (body, place) => lab.press(body as { do: string }, place),
   };
   const [ballot, components] = store.hasDetails && member && power === "on" ? etcdLines(store, name) : [];
+  // Every node runs a scheduler and the controllers, but only one of each is active.
+  const pills = components?.filter(({ look }) => look === "pill") ?? [];
   return (
     <div class={styles.place}>
       <Thing
@@ -112,13 +114,15 @@ export function Member({ name, vote, showsLeader }: { name: string; vote: Vote; 
           <small>
             {ballot[0].text as string}
             <span class={styles.log} data-term="log">
+              {t("log")}
               {member.log.slice(-LOG_ENTRIES).map(([index, , isCommitted]) => (
                 <i key={index} data-committed={isCommitted || undefined} />
               ))}
             </span>
-            {components
-              .filter(({ look }) => look === "pill")
-              .map(({ text }) => text)
+            {pills
+              .map(({ text, term }) =>
+                term?.startsWith("office-") ? t("{name} (active)", { name: text as string }) : text,
+              )
               .join(" · ")}
           </small>
         )}
