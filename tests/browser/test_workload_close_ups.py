@@ -38,7 +38,7 @@ def test_a_deployment_follows_its_count_and_its_image(visit: Visit) -> None:
 
     close_up.get_by_role("radio", name="3", exact=True).check()
     expect(close_up).to_contain_text("kubectl scale deployment cart --replicas=3")
-    visitor.advance_until(close_up.get_by_text("had 1 pod too many, so it deleted"), step_s=5)
+    visitor.advance_until(close_up.get_by_text("had 4, so 1 pod was deleted"), step_s=5)
 
     close_up.get_by_role("radio", name="1.5").check()
     visitor.advance_until(close_up.get_by_text("cart:1.5", exact=True))

@@ -1,6 +1,7 @@
 // A Deployment as the control plane keeps it: a place for each pod that it wants, the pods that it has in them, and its template.
 
 import type { VNode } from "preact";
+import { wrappable } from "../../cluster/labels.tsx";
 import type { AppRow } from "../../core/app-rows.ts";
 import { many, number, t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
@@ -9,10 +10,10 @@ import { activeGroups, latestDecision, rolloutActions } from "../stage/model/dep
 import { imageTag, shorten } from "../stage/model/pods.ts";
 import type { Census, Gap } from "./deployment-model.ts";
 import styles from "./deployment-board.module.css";
-import { Board, Cube, MissingCube } from "./kit/art.tsx";
+import { Board, Cube } from "./kit/art.tsx";
 import { Stop } from "./kit/roads.tsx";
 
-/** Beyond this, each small cube stands for several pods. */
+/** Beyond this, each place stands for several pods. */
 const CUBES_MAX = 12;
 const ROLLOUT_STEPS_MAX = 8;
 const REPLICA_SETS_MAX = 3;
@@ -50,37 +51,33 @@ export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
       : Array.from({ length: scaled(have) }, (_, i): Look => (i < scaled(ready) ? "ready" : "waiting"));
   const made = gap?.made.length ?? 0;
   return (
-    <>
-      <Board
-        names={[`deployment/${name}`]}
-        class={styles.board}
-        style={{ "--app": color, "--cubes": scaled(all) || 1 }}
-      >
-        <Thing object={["Deployment", `${row.ns}/${name}`]} names={[]} class={styles.title}>
-          <span>{t("Deployment")}</span> <b>{name}</b>
-        </Thing>
-        <div class={styles.counts}>
-          <p data-side="want" style={{ "--span": scaled(want) }}>
-            <span data-term="replicas">{t("Wants")}</span> <b data-want>{number(want)}</b>
-          </p>
-          <span class={styles.places} aria-hidden="true">
-            {Array.from({ length: scaled(all) }, (_, i) => (
-              <Place key={i} look={had[i]} isMade={i >= scaled(have) - scaled(made) && made > 0} />
-            ))}
-          </span>
-          <p data-side="have" style={{ "--span": scaled(have - made) }}>
-            <span>{t("Has")}</span>{" "}
-            <b data-have data-level={have < want ? "warn" : undefined}>
-              {number(have - made)}
-            </b>
-            {made > 0 && <b data-made> +{number(made)}</b>}
-            {((ready !== have && !gap) || shows.details) && !shows.replicaSets && (
-              <em>{t("{ready} of {wanted} ready", { ready: number(ready), wanted: number(have) })}</em>
-            )}
-          </p>
-        </div>
-      </Board>
-      <div class={styles.desk} style={{ "--app": color }}>
+    <Board names={[`deployment/${name}`]} class={styles.board} style={{ "--app": color, "--cubes": scaled(all) || 1 }}>
+      <Thing object={["Deployment", `${row.ns}/${name}`]} names={[]} class={styles.title}>
+        <span>{t("Deployment")}</span> <b>{name}</b>
+      </Thing>
+      <div class={styles.counts}>
+        <p data-side="want" style={{ "--span": scaled(want) }}>
+          <span data-term="replicas">{t("Wants")}</span> <b data-want>{number(want)}</b>
+        </p>
+        <span class={styles.places} aria-hidden="true">
+          {Array.from({ length: scaled(all) }, (_, i) => (
+            <i key={i} data-look={had[i]} data-made={(made > 0 && i >= scaled(have) - scaled(made)) || undefined} />
+          ))}
+        </span>
+        <p data-side="have" style={{ "--span": scaled(have - made) }}>
+          <span>{t("Has")}</span>{" "}
+          <b data-have data-level={have < want ? "warn" : undefined}>
+            {number(have - made)}
+          </b>
+          {made > 0 && <b data-made> +{number(made)}</b>}
+          {made > 0 && ready < have && <span data-made>{t("starting")}</span>}
+          {((ready !== have && !gap) || shows.details) && !shows.replicaSets && (
+            <em>{t("{ready} of {wanted} ready", { ready: number(ready), wanted: number(have) })}</em>
+          )}
+        </p>
+      </div>
+      <div class={styles.desk}>
+        <Stop end="alley" class={styles.alley} />
         <Stamp images={row.images.map((image) => (shows.details ? image : nameOf(image)))} pressedFor={gap?.made[0]} />
         <div>
           {app && shows.replicaSets && <ReplicaSets census={census} app={app} showsNames={shows.details} />}
@@ -88,17 +85,9 @@ export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
           {app && shows.rollout && <Rollout app={app} />}
         </div>
       </div>
-    </>
+    </Board>
   );
 }
-
-/** A place is an outline until a ready pod fills it. */
-const Place = ({ look, isMade }: { look?: Look; isMade: boolean }): VNode => (
-  <span data-look={look} data-made={isMade || undefined}>
-    {look && <Cube status={({ ready: "ok", waiting: "start", failing: "bad" } as const)[look]} />}
-    {(!look || look === "waiting") && <MissingCube />}
-  </span>
-);
 
 /** The template is a rubber stamp, which comes down once for each decision. */
 const Stamp = ({ images, pressedFor }: { images: string[]; pressedFor?: string }): VNode => (
@@ -109,12 +98,11 @@ const Stamp = ({ images, pressedFor }: { images: string[]; pressedFor?: string }
     </svg>
     <span>
       <Stop end="template" class={styles.exit} />
-      <Stop end="alley" class={styles.alley} />
       <Cube />
       <b data-term="pod-template">{t("Pod template")}</b>
       <span>
         {images.map((image) => (
-          <code key={image}>{image}</code>
+          <code key={image}>{wrappable(image)}</code>
         ))}
       </span>
     </span>

@@ -114,17 +114,19 @@ const SENTENCES = {
   rollout: () => t("The template changed, so new pods replace the old ones."),
   short: ({ n }: Params) => many("The Deployment is {n} pod short.", "The Deployment is {n} pods short.", n),
   surplus: ({ n }: Params) => many("The Deployment has {n} pod too many.", "The Deployment has {n} pods too many.", n),
-  made: ({ n }: Params) =>
+  made: ({ n, want }: Params) =>
     many(
-      "The Deployment was {n} pod short, so it made one from its template.",
-      "The Deployment was {n} pods short, so it made them from its template.",
+      "The Deployment wants {want} and had {had}, so {n} new pod fills the gap.",
+      "The Deployment wants {want} and had {had}, so {n} new pods fill the gap.",
       n,
+      { want: number(want), had: number(want - n) },
     ),
-  deleted: ({ n }: Params) =>
+  deleted: ({ n, want }: Params) =>
     many(
-      "The Deployment had {n} pod too many, so it deleted one.",
-      "The Deployment had {n} pods too many, so it deleted them.",
+      "The Deployment wants {want} and had {had}, so {n} pod was deleted.",
+      "The Deployment wants {want} and had {had}, so {n} pods were deleted.",
       n,
+      { want: number(want), had: number(want + n) },
     ),
   unready: ({ n }: Params) =>
     many("The count is right, but {n} pod isn’t ready.", "The count is right, but {n} pods aren’t ready.", n),

@@ -14,7 +14,7 @@ import { imageTag, isStarting, shorten } from "../stage/model/pods.ts";
 import { DeploymentBoard } from "./deployment-board.tsx";
 import * as model from "./deployment-model.ts";
 import styles from "./deployment.module.css";
-import { Building, Floor, Ground, PodCube, Signpost } from "./kit/art.tsx";
+import { Building, Floor, Ground, NewBadge, PodCube, Signpost } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { Office } from "./kit/office.tsx";
@@ -108,7 +108,7 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
               object={["Service", service]}
               class={styles.sign}
               name={nameOf(service)}
-              isFaint
+              kind={t("Service")}
               style={{ "--app": colorOf(store, service) }}
             />
           )}
@@ -125,7 +125,6 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
               key={nodes[0]}
               class={styles.floor}
               names={nodes}
-              hasDoor
               hasPlaque
               isOff={nodes.every((node) => store.table("machine")[node]?.power === "off")}
               office={nodes.length === 1 ? nodes[0] : many("{n} worker", "{n} workers", nodes.length)}
@@ -182,9 +181,7 @@ function Stall({ stack, census, showsSuffix, hasPlate, isMade }: StallProps): VN
       <PodCube
         pod={pod}
         count={stack.length}
-        hasLamp={isOwn && (pod.state === "ok" || isMade)}
         aria-label={actions?.actionName?.(pod.key, `${pod.app} ${text}`) ?? `${text}, ${describePod(pod, pod.state)}`}
-        isNew={isNew}
       />
       {(hasPlate || !isOwn) && (
         <code data-current={(isOwn && !showsSuffix && !pod.isOld && pod.image === census.row?.images[0]) || undefined}>
@@ -192,6 +189,7 @@ function Stall({ stack, census, showsSuffix, hasPlate, isMade }: StallProps): VN
           {isOwn && store.hasDetails && !showsSuffix && suffix && <span> {suffix}</span>}
         </code>
       )}
+      {isNew && <NewBadge />}
       <Stop end={`${pod.key} back`} class={styles.back} />
       <Stop end={`${pod.key} lane`} class={styles.lane} />
     </div>

@@ -1,17 +1,16 @@
 // The Ingress's close-up: the rules under the awning, the controller that follows them, and where each one leads.
 
-import { type ComponentProps, Fragment, type VNode } from "preact";
+import { Fragment, type VNode } from "preact";
 import { useState } from "preact/hooks";
-import { appColor } from "../../cluster/color.ts";
 import { wrappable } from "../../cluster/labels.tsx";
 import { healthOf } from "../../state/demand.js";
-import { RATE_MIN, number, t } from "../../words.js";
+import { number, t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
 import { colorOf } from "../figures/kit/traffic.tsx";
-import { type FigureProps, isServing, nameOf, optionOf, useView } from "../figures/kit/view.ts";
-import { sum } from "../stage/model/scene.ts";
+import { type FigureProps, nameOf, optionOf, useView } from "../figures/kit/view.ts";
 import { Caller, useCall } from "./caller.tsx";
 import { byHost, Certificate, NginxConfig } from "./ingress-asides.tsx";
+import { arrivalsAt, branchesOf, Destination, roadsOf } from "./ingress-lane.tsx";
 import {
   claimOf,
   describeDoor,
@@ -22,11 +21,10 @@ import {
   type Verdict,
 } from "./ingress-model.ts";
 import styles from "./ingress.module.css";
-import { Cube, Ground, Signpost, Trees } from "./kit/art.tsx";
+import { Cube, Ground } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
-import { countEndpoints, podsBehind } from "./service-model.ts";
 import { subjectOf } from "./subjects.ts";
 import { useVisit, Visitor } from "./visitor.tsx";
 
@@ -34,8 +32,8 @@ export const isCloseUp = true;
 
 const OPTIONS = ["plain", "ports", "nginx", "later", "tested"];
 const STRIPES = 9;
-/** With more pods than this, one cube stands for all of them. */
-const CUBES_MAX = { pods: 6, controllers: 2 };
+/** With more of the controller's pods than this, one cube stands for all of them. */
+const CONTROLLERS_MAX = 2;
 const VERDICTS: Partial<Record<Verdict, () => string>> = { shorter: () => t("shorter"), newer: () => t("newer") };
 
 const idOf = ({ ingress, host, path }: Rule): string => `${ingress} ${host}${path}`;
@@ -78,7 +76,10 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
     ...rules
       .map((rule, i) => ({ rule, i }))
       .toSorted((a, b) => Number(a.rule === winner) - Number(b.rule === winner))
-      .flatMap(({ rule, i }) => roadsOf(rule, i, door, colorOf(store, rule.serviceKey), !aside)),
+      .flatMap(({ rule, i }) => [
+        ...branchesOf(store, rule, i, door, visit?.page?.responder?.key),
+        ...roadsOf(rule, i, door, colorOf(store, rule.serviceKey), !aside),
+      ]),
     ...(call
       ? [{ stops: ["call", `lane ${called}`], color: colorOf(store, call.service), isClosed: call.hasFailed }]
       : []),
@@ -101,7 +102,6 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
     <Frame {...claimOf(store, door, explains)} spoken={rules.map(speak).join(" ")} part="ingress" lever={lever}>
       <Roads roads={roads} class={styles.ingress}>
         <Ground />
-        <Trees class={styles.trees} />
         <div class={styles.visitor}>
           {visit && <Visitor visit={visit} marked={winner && visit.url!.host + winner.path} color={color} />}
         </div>
@@ -117,6 +117,7 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
           }}
           data-anchor="rules"
           data-down={door.isDown || undefined}
+          data-staffed={hasController || undefined}
           data-alone={Boolean(aside) || undefined}
         >
           <Thing names={["ingress"]} class={styles.stall}>
@@ -166,37 +167,6 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
   );
 }
 
-/** The winning rule's road is lit all the way from the customer. The others only have a crowd if it's failing. */
-function roadsOf(rule: Rule, index: number, { isDown, winner }: Door, color: string, hasLane: boolean): Road[] {
-  const look = winner ? (rule === winner ? "lit" : "faint") : undefined;
-  const road = { color, look, isClosed: isDown || rule.isIgnored } as const;
-  const stops = [`exit ${index}`, `front ${index}`];
-  const served = look === "faint" ? 0 : rule.rps - rule.errors;
-  return [
-    { ...road, stops: [...(rule === winner ? ["customer"] : []), "door", `${hasLane ? "lane" : "rule"} ${index}`] },
-    ...(served >= RATE_MIN ? [{ ...road, stops, rate: served }] : []),
-    ...(rule.errors >= RATE_MIN && !isDown ? [{ ...road, stops, rate: rule.errors, fails: true }] : []),
-  ];
-}
-
-const arrivalsAt = (stop: string, rules: Rule[], { isDown }: Door): Road => ({
-  stops: [STREET, stop],
-  color: "var(--line2)",
-  rate: sum(rules.map(({ rps }) => rps)),
-  fails: isDown,
-});
-
-/** Each pod is a cube, as long as they fit. */
-const Cubes = ({ count, max, ...cube }: ComponentProps<typeof Cube> & { count: number; max: number }): VNode => (
-  <>
-    {count > max ? (
-      <Cube {...cube} count={count} />
-    ) : (
-      Array.from({ length: Math.max(1, count) }, (_, i) => <Cube key={i} {...cube} />)
-    )}
-  </>
-);
-
 const speak = (rule: Rule): string =>
   t("{address}, {type}, leads to {service}: {traffic}.", {
     address: rule.host + rule.path,
@@ -215,7 +185,8 @@ const Awning = (): VNode => (
 
 const Controller = ({ door: { controllers, isDown } }: { door: Door }): VNode => (
   <Thing names={["controller"]} end="controller" class={styles.controller} level={isDown && "bad"}>
-    <Cubes status={isDown ? "gone" : "ok"} count={controllers} max={CUBES_MAX.controllers} />
+    <Cube status={isDown ? "gone" : "ok"} count={controllers > CONTROLLERS_MAX ? controllers : 1} />
+    {controllers === CONTROLLERS_MAX && <Cube />}
     <span data-term="ingress-controller">
       {t("Ingress controller")} {isDown && <b>{t("stopped")}</b>}
     </span>
@@ -267,7 +238,11 @@ function RuleRow({ rule, index, door, shows, onSelect }: RuleProps): VNode {
         <b>{wrappable(rule.path)}</b>
         <i aria-hidden="true">{rule.path_type !== "Exact" && rest}</i>
       </code>
-      <span data-path-type>{wrappable(rule.path_type)}</span>
+      {/* The shape of the path's end says it for the rules that the lever doesn't change. */}
+      {(!onSelect || store.hasDetails || rule.path_type !== "Prefix") && (
+        <span data-path-type>{wrappable(rule.path_type)}</span>
+      )}
+      {note && <em>{note}</em>}
       {(hasTwin || store.hasDetails) && <span>({nameOf(rule.ingress)})</span>}
       {rule.canary !== null && <span>{t("canary {n}%", { n: rule.canary })}</span>}
       {rule.isIgnored && explains && (
@@ -276,7 +251,6 @@ function RuleRow({ rule, index, door, shows, onSelect }: RuleProps): VNode {
         </b>
       )}
       <span class={styles.result}>
-        {note && <em>{note}</em>}
         {level === "bad" || level === "warn" ? (
           <b data-level={level}>{brief ?? text}</b>
         ) : (
@@ -286,52 +260,5 @@ function RuleRow({ rule, index, door, shows, onSelect }: RuleProps): VNode {
         {verdict === "wins" && <i role="img" aria-label={t("match")} />}
       </span>
     </Thing>
-  );
-}
-
-interface DestinationProps {
-  service: string;
-  index?: number;
-  hasPorts: boolean;
-  /** Whether the customer goes here. It's undefined while no rule wins. */
-  isChosen?: boolean;
-}
-
-/** A Service's signpost and its pods, beside the road from a rule. */
-function Destination({ service, index, hasPorts, isChosen }: DestinationProps): VNode {
-  const { store } = useView();
-  const row = store.table("service")[service];
-  const pods = podsBehind(store, service);
-  const count = row ? countEndpoints(row) : pods.filter(isServing).length;
-  const name = store.hasDetails && !service.startsWith("default/") ? service : nameOf(service);
-  return (
-    <div
-      class={styles.lane}
-      style={{ "--app": colorOf(store, service), "--count": count > CUBES_MAX.pods ? 1 : count || 1 }}
-      data-chosen={isChosen}
-    >
-      <Stop end={`exit ${index}`} class={styles.exit} />
-      <Signpost
-        {...(row ? { object: ["Service", service] } : { names: [`service/${nameOf(service)}`] })}
-        kind={isChosen ? t("Service") : undefined}
-        name={hasPorts && row ? `${name}:${row.ports.join(",")}` : name}
-        class={styles.sign}
-        isFaint={row && isChosen === false}
-        data-missing={!row || undefined}
-      />
-      <Stop end={`front ${index}`} class={styles.front} />
-      {!row && <Stop end={`lane ${index}`} class={styles.end} />}
-      {(count > 0 || pods.length > 0) && (
-        <Thing names={[`pod/${nameOf(service)}`]} class={styles.pods} label={t("Ready pods: {n}", { n: count })}>
-          <Cubes
-            status={count ? "ok" : "unready"}
-            color={pods.length ? appColor(store, pods[0]) : colorOf(store, service)}
-            count={count}
-            max={CUBES_MAX.pods}
-          />
-        </Thing>
-      )}
-      {row && <Stop end={`lane ${index}`} class={styles.end} />}
-    </div>
   );
 }

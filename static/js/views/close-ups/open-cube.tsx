@@ -8,7 +8,7 @@ import { between, many, span, t } from "../../words.js";
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { Thing } from "../figures/kit/parts.tsx";
 import { nameOf, useView } from "../figures/kit/view.ts";
-import { Crate, Plate } from "./kit/art.tsx";
+import { Crate, NewBadge, Plate } from "./kit/art.tsx";
 import { Stop } from "./kit/roads.tsx";
 import styles from "./open-cube.module.css";
 import { type Call, type Container, isDown, isShared, type OpenPod, type Volume } from "./pod-model.ts";
@@ -32,7 +32,13 @@ interface Props {
   call?: Call;
 }
 
-export function OpenCube({ open, parts, call, isCrowded }: Props & { isCrowded: boolean }): VNode {
+interface OpenCubeProps extends Props {
+  isCrowded: boolean;
+  /** A pod's containers can't change, so it has replaced the pod that was opened. */
+  isNew: boolean;
+}
+
+export function OpenCube({ open, parts, call, isCrowded, isNew }: OpenCubeProps): VNode {
   const { store, actions } = useView();
   const { key, app, pod, containers, count } = open;
   const [shelf, ...others] = parts.volumes
@@ -62,6 +68,7 @@ export function OpenCube({ open, parts, call, isCrowded }: Props & { isCrowded: 
         <span class={styles.lid}>
           <span data-term="pod">{t("Pod")}</span> <b>{parts.details && pod ? pod.name : app}</b>{" "}
           {count > 1 && <b>×{count}</b>}
+          {isNew && <NewBadge />}
         </span>
         <span class={styles.front} data-end={`${key} front`}>
           <span class={styles.brow}>

@@ -10,8 +10,8 @@ import type { SentRequest } from "../figures/browser-tab.ts";
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { Thing } from "../figures/kit/parts.tsx";
 import { colorOf, rateAt } from "../figures/kit/traffic.tsx";
-import { type FigureProps, type KeyedPod, nameOf, podsOf, useView } from "../figures/kit/view.ts";
-import { Building, Cube, Ground, Signpost } from "./kit/art.tsx";
+import { type FigureProps, type KeyedPod, nameOf, useView } from "../figures/kit/view.ts";
+import { Building, Ground, Signpost } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
@@ -82,7 +82,6 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
       { ...road, stops: [STREET, lane, `${pods[0].key} ip`] },
     );
   }
-  const neighbor = pod && podsOf(store).find(({ app, node }) => node === pod.node && app !== pod.app);
   return (
     <Frame
       claim={model.sentenceOf(claim)}
@@ -94,7 +93,6 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
         <Ground />
         {service && (
           <div class={styles.street}>
-            {former?.ip && <FormerPod pod={former} />}
             <Signpost
               object={["Service", service]}
               class={styles.sign}
@@ -120,7 +118,6 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
             style={{ "--weight": guests.reduce((sum, { containers }) => sum + containers.length + 0.5, 0) }}
             data-alone={isAlone || undefined}
             data-full={hasDetails || guests[0].containers.length > 2 || undefined}
-            data-door={Boolean(service) || undefined}
             data-outdoors={!node || undefined}
             data-off={store.table("machine")[node]?.power === "off" || undefined}
           >
@@ -130,11 +127,15 @@ export default function PodCloseUp({ words }: FigureProps): VNode {
               </Thing>
             )}
             {guests.map((each) => (
-              <OpenCube key={each.key} open={each} parts={parts} call={call} isCrowded={pods.length > 2} />
+              <OpenCube
+                key={each.key}
+                open={each}
+                parts={parts}
+                call={call}
+                isCrowded={pods.length > 2}
+                isNew={Boolean(former)}
+              />
             ))}
-            {node && neighbor && !hasDetails && (
-              <Cube class={styles.neighbor} status={neighbor.state} color={appColor(store, neighbor)} />
-            )}
           </Building>
         ))}
       </Roads>
@@ -176,20 +177,4 @@ function Served({ service, rate }: { service: string; rate: number }): VNode {
   const all = rateAt(useView().store, service);
   const { level, text, brief } = healthOf(healthOf(all).level === "ok" ? { rps: rate, errors: 0, slow: 0 } : all);
   return <b data-level={level}>{brief ?? text}</b>;
-}
-
-/** A pod's containers can't change, so the lever replaces the pod. The one before stays, with the address that it had. */
-function FormerPod({ pod }: { pod: KeyedPod }): VNode {
-  const { store } = useView();
-  const now = store.table("pod")[pod.key];
-  return (
-    <Cube
-      class={styles.former}
-      status={now?.state ?? "gone"}
-      color={appColor(store, pod)}
-      data-gone={!now || undefined}
-    >
-      <span>{t("Old pod")}</span> <code>{pod.ip}</code>
-    </Cube>
-  );
 }

@@ -8,7 +8,7 @@ import { RATE_MIN, t } from "../../words.js";
 import type { SentRequest } from "../figures/browser-tab.ts";
 import type { Rate } from "../figures/kit/traffic.tsx";
 import { type KeyedPod, nameOf, useView } from "../figures/kit/view.ts";
-import { Cube, PodCube, Tag } from "./kit/art.tsx";
+import { Cube, NewBadge, PodCube, Tag } from "./kit/art.tsx";
 import { Stop } from "./kit/roads.tsx";
 import { cubesOf, type Group, isNamedAfter, type Labels, missesPort } from "./service-model.ts";
 import { UNLISTED } from "./service-roads.ts";
@@ -70,15 +70,18 @@ export function Pods({ group, service, shows, rate, isInLesson, isNew, isRepeate
     >
       {cubesOf(group).map((cube) => (
         <span key={cube.pod.key}>
-          <PodCube {...cube} load={load} hasLamp={isReached} isNew={isNew} {...(isInLesson && { color })} />
+          <PodCube {...cube} load={load} {...(isInLesson && { color })} />
           <Stop end={`below ${cube.pod.key}`} />
         </span>
       ))}
       <div>
         {!shows.has("outside") && <Tags labels={Object.fromEntries(compared)} selector={selector} />}
-        {isSingle && ((store.hasDetails && isSelected) || shows.has("replies")) && (
-          <code data-suffix>{nameSuffix(pod.name, pod.app)}</code>
-        )}
+        <span data-suffix>
+          {isSingle && ((store.hasDetails && isSelected) || shows.has("replies")) && (
+            <code>{nameSuffix(pod.name, pod.app)}</code>
+          )}
+          {isNew && <NewBadge />}
+        </span>
         <code data-new={isNew || undefined}>
           {isSingle && (isNew || (shows.has("addresses") && (isSelected || isInLesson))) && pod.ip}
           {shows.has("ports") && (isSelected || isInLesson) && pod.ports.length > 0 && `:${pod.ports.join(",")}`}
@@ -98,11 +101,11 @@ export function Pods({ group, service, shows, rate, isInLesson, isNew, isRepeate
 export const FormerPod = ({ pod }: { pod: KeyedPod }): VNode => (
   <div class={styles.pods} data-former>
     <span>
-      <Cube status="gone" color={appColor(useView().store, pod)} />
+      <Cube status="ghost" color={appColor(useView().store, pod)} />
       <Stop end={`below ${pod.key}`} />
     </span>
     <div>
-      <span>{t("Old pod")}</span>
+      <span>{t("deleted")}</span>
       <s>
         <code>{pod.ip}</code>
       </s>
@@ -113,7 +116,7 @@ export const FormerPod = ({ pod }: { pod: KeyedPod }): VNode => (
 export const UnlistedPods = ({ count, color, selector }: { count: number; color: string; selector: Labels }): VNode => (
   <div class={styles.pods}>
     <span>
-      <Cube end={UNLISTED} color={color} count={count} hasLamp />
+      <Cube end={UNLISTED} color={color} count={count} />
       <Stop end={`below ${UNLISTED}`} />
     </span>
     <div>

@@ -11,7 +11,6 @@ import { many, t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
 import { colorOf, rateAt } from "../figures/kit/traffic.tsx";
 import { type FigureProps, type Level, nameOf, optionOf, useView } from "../figures/kit/view.ts";
-import { Awning } from "../stage/scenery.tsx";
 import { Caller, useCall } from "./caller.tsx";
 import { Board, Building, Floor, Ground, Signpost } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
@@ -24,10 +23,12 @@ import {
   floorsOf,
   followTurnover,
   type Group,
+  isNamedAfter,
   labelsText,
   otherSelector,
   podsBehind,
   type Turnover,
+  verdictOf,
 } from "./service-model.ts";
 import { FormerPod, type Part, Pods, Tags, UnlistedPods } from "./service-pods.tsx";
 import { roadsFromInside, roadsFromOutside } from "./service-roads.ts";
@@ -73,8 +74,16 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
   const followed = useTurnover(key);
   const turnover = subject && explains ? followed : undefined;
   const former = turnover?.former;
-  const pods = podsBehind(store, key, selectors).filter((pod) => pod.key !== former?.key);
-  const floors = floorsOf(store, key, pods, isOutside ? inventory(store).workers : former ? [former.node] : []);
+  const all = podsBehind(store, key, selectors).filter((pod) => pod.key !== former?.key);
+  // One pod of the other app is enough to show that its label differs.
+  const [, ...extras] = all.filter((pod) => subject && !isNamedAfter(pod, key) && verdictOf(row, pod) === "other");
+  const nodes = isOutside ? inventory(store).workers : [...all, ...(former ? [former] : [])].map(({ node }) => node);
+  const floors = floorsOf(
+    store,
+    key,
+    all.filter((pod) => !extras.includes(pod)),
+    nodes,
+  );
   const groups = floors.flatMap((floor) => floor.groups);
   const reached = groups.filter(({ verdict }) => verdict === "endpoint").flatMap(({ pods }) => pods);
   const unlisted = row?.listed === undefined ? 0 : countEndpoints(row) - reached.length;
@@ -94,9 +103,10 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
     }));
   // Its replacement has to come from somewhere, and the old pod needs room on its floor.
   const spare = floors
-    .toSorted((a, b) => a.groups.length - b.groups.length)
-    .flatMap((floor) => floor.groups.flatMap((group) => group.pods))
-    .find((pod) => subject && pod.workload && reached.includes(pod));
+    .map((floor) => reached.filter(({ node }) => floor.names.includes(node)))
+    .sort((a, b) => a.length - b.length)
+    .flat()
+    .find((pod) => subject && pod.workload);
   const deletion = spare ? [{ label: t("Delete one"), line: `kubectl delete pod ${spare.name}${namespace}` }] : [];
   const workload = shows.has("deployment") && store.table("workload")[key.replace("/", "/Deployment/")];
   const health = healthOf(rate);
@@ -115,7 +125,7 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
       <Roads roads={roads} class={styles.service}>
         <Ground />
         <div class={styles.source}>
-          {call ? <Caller call={call} /> : visit ? <Visitor visit={visit} color={color} /> : <Awning />}
+          {call ? <Caller call={call} /> : visit && <Visitor visit={visit} color={color} />}
         </div>
         <Sign service={key} color={color} shows={shows} />
         <Stop end="fork" class={styles.fork} />
@@ -163,7 +173,7 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
             </Worker>
           ))}
           {unlisted > 0 ? (
-            <Floor hasDoor>
+            <Floor>
               <UnlistedPods count={unlisted} color={color} selector={row.selector} />
             </Floor>
           ) : (
@@ -235,8 +245,6 @@ function Worker({ names, port, children }: { names: string[]; port?: number; chi
     <Floor
       names={names}
       isOff={isOff}
-      hasDoor
-      hasPlaque
       office={
         <>
           {title} {port !== undefined && <code>{machine?.address}</code>}

@@ -20,25 +20,15 @@ interface CubeProps extends ThingProps {
   load?: Stall["load"];
   /** It stands for this many that look alike. */
   count?: number;
-  /** It stands in the lamplight, which is `--lamp-height` tall. */
-  hasLamp?: boolean;
-  isNew?: boolean;
 }
 
 /** A cube with a face, above its children. Set its size with `--cube`. */
 export function Cube(props: CubeProps): VNode {
-  const { status = "ok", color, load = "serving", count = 1, hasLamp, isNew, children, ...rest } = props;
+  const { status = "ok", color, load = "serving", count = 1, children, ...rest } = props;
   const stall = { load, protections: [] } as unknown as Stall;
   return (
-    <Thing
-      {...rest}
-      class={classes(styles.cube, rest.class)}
-      style={{ "--app": color, ...rest.style }}
-      data-lamp={hasLamp || undefined}
-      data-faces
-    >
+    <Thing {...rest} class={classes(styles.cube, rest.class)} style={{ "--app": color, ...rest.style }} data-faces>
       <Clerk block={{ key: "", name: "", status, size: 0, marks: [], stall }} />
-      {isNew && <span class={styles.new}>{t("new")}</span>}
       {count > 1 && <b class={styles.count}>×{count}</b>}
       {children}
     </Thing>
@@ -61,6 +51,9 @@ export function PodCube({ pod, ...rest }: CubeProps & { pod: KeyedPod }): VNode 
     />
   );
 }
+
+/** Marks a pod that has just been created. */
+export const NewBadge = (): VNode => <span class={styles.new}>{t("new")}</span>;
 
 /** A pod that's wanted, but isn't there. */
 export const MissingCube = (props: ThingProps): VNode => (
@@ -114,20 +107,13 @@ interface FloorProps extends ThingProps {
   /** The machine's name, and whatever else goes in its office on the right. */
   office?: ComponentChildren;
   isOff?: boolean;
-  /** Its left wall has a gap for customers. */
-  hasDoor?: boolean;
   /** Its name is written on the walkway, which leaves the office's room to the pods. */
   hasPlaque?: boolean;
 }
 
 /** A machine. Its children stand on the floor, in a row. */
-export const Floor = ({ office, isOff, hasDoor, hasPlaque, children, ...rest }: FloorProps): VNode => (
-  <Thing
-    {...rest}
-    class={classes(styles.floor, rest.class)}
-    data-off={isOff || undefined}
-    data-door={hasDoor || undefined}
-  >
+export const Floor = ({ office, isOff, hasPlaque, children, ...rest }: FloorProps): VNode => (
+  <Thing {...rest} class={classes(styles.floor, rest.class)} data-off={isOff || undefined}>
     <div data-wall>{children}</div>
     {office && <div data-office={hasPlaque ? "plaque" : ""}>{office}</div>}
   </Thing>
