@@ -454,7 +454,7 @@ def test_a_phone_shows_a_hidden_commands_error_and_offers_a_first_file(visit: Vi
     update_latest(learner.site, "lessons_run", "edition = 1")
     page.goto(learner.submit("/lesson/a-node-dies/start", challenge="1"))
     expect(page.get_by_role("button", name="Test my solution")).to_be_enabled()
-    page.get_by_role("tab", name="Terminal").tap()
+    learner.from_menu("button:text-is('Terminal')").tap()
     learner.enter_command("kubectl delete deployment pay")
     learner.wait_for_output("deleted")
     page.locator("#fold").tap()
@@ -462,7 +462,7 @@ def test_a_phone_shows_a_hidden_commands_error_and_offers_a_first_file(visit: Vi
     page.get_by_role("slider", name="Toleration").fill("1")
 
     expect(page.locator("#column pre")).to_contain_text('"pay" not found')
-    page.get_by_role("tab", name="Terminal").tap()
+    learner.from_menu("button:text-is('Terminal')").tap()
     expect(page.get_by_role("log")).not_to_contain_text("kubectl patch")
     page.get_by_role("tab", name="Editor").tap()
     page.get_by_role("button", name="New file").tap()

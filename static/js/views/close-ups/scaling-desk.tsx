@@ -57,9 +57,11 @@ function Wait({ heldUntil, isHeld }: { heldUntil: number | null; isHeld: boolean
 
 export function Formula(props: { scaling: Scaling; metric: Metric; isBrief: boolean }): VNode {
   const { scaling, metric, isBrief } = props;
-  const { store } = useView();
   const { sum, label, format, formatSum = format, fromSum } = metric;
   const result = sum && !sum.trouble && resultOf(sum, scaling.autoscaler!.min);
+  const hasAssumption = result && sum.used !== sum.measured;
+  // A brief formula has no room to explain why its average differs from the headline's.
+  const showsTerms = result && !(isBrief && hasAssumption);
   const term = (value: string | number, caption: string, color?: string) => (
     <span>
       <b style={{ color }}>{value}</b> <small>{caption}</small>
@@ -67,7 +69,7 @@ export function Formula(props: { scaling: Scaling; metric: Metric; isBrief: bool
   );
   return (
     <Thing names={["formula"]} class={styles.formula} data-brief={isBrief || undefined}>
-      {result && (
+      {showsTerms && (
         <div>
           {term(sum.pods, t("pods"))}×{term(formatSum(fromSum(sum.used)), isBrief ? t("average") : label)}÷
           {term(formatSum(fromSum(sum.target)), t("target"), "var(--raft)")}=
@@ -77,14 +79,14 @@ export function Formula(props: { scaling: Scaling; metric: Metric; isBrief: bool
           </span>
         </div>
       )}
-      {!(isBrief && result) && (
-        <p>
-          {result && store.hasDetails && sum.used !== sum.measured ? (
-            describeAssumption(sum)
-          ) : (
+      {hasAssumption ? (
+        <p>{describeAssumption(sum)}</p>
+      ) : (
+        !(isBrief && result) && (
+          <p>
             <Status scaling={scaling} metric={metric} />
-          )}
-        </p>
+          </p>
+        )
       )}
     </Thing>
   );

@@ -125,6 +125,7 @@ export function claimOf(
   if (replicas > autoscaler.max && offset > 0)
     return explains ? state("at-max", "warn", autoscaler.max) : state("above-only");
   if (replicas < autoscaler.min) return state("at-min", "", autoscaler.min);
+  if (kept && offset > 0 && sum.used !== measured) return state("waiting");
   if (kept && Math.abs(measured - target) <= TOLERANCE * target) return state("close");
   if (offset > 0 && replicas >= wanted && replicas > Math.min(wanted, ready)) return state("above");
   if (offset > 0 && sum.unready + sum.missing > 0) return state("waiting");
