@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useCallback, useLayoutEffect, useRef } from "preact/hooks";
 import { isRunning, type Lab, type Store } from "../core/lab.ts";
 import { Apps } from "./apps/apps.tsx";
 import { chooseView } from "./choose-view.ts";
@@ -45,13 +45,19 @@ export function ClusterPicture(props: Props): VNode {
   const viewport = useSignal<Viewport | null>(null);
   const revealed = useRef<{ sought?: Props["sought"]; layout?: string; subject?: Element | null }>({});
   const camera = useRef<Camera>(null);
-  const selectOnly = props.actions?.select ?? ((kind, key) => store.select(kind, key));
-  // On a projector, only a pod has a card.
-  const hasCard = (kind: string) => Boolean(props.actions) && (!props.isProjected || kind === "Pod");
-  const select: PictureActions["select"] = (kind, key = "", byKey) =>
-    kind && !props.stage?.covered && opensOnSelection(store, { kind, key }, hasCard(kind))
-      ? store.openCloseUp({ kind, key })
-      : selectOnly(kind, key, byKey);
+  const { actions, isProjected } = props;
+  const isCovered = Boolean(props.stage?.covered);
+  // The stage follows the store by itself. A new function here would make it draw each frame twice.
+  const select = useCallback<PictureActions["select"]>(
+    (kind, key = "", byKey) => {
+      // On a projector, only a pod has a card.
+      const hasCard = Boolean(actions) && (!isProjected || kind === "Pod");
+      if (kind && !isCovered && opensOnSelection(store, { kind, key }, hasCard)) store.openCloseUp({ kind, key });
+      else if (actions?.select) actions.select(kind, key, byKey);
+      else store.select(kind, key);
+    },
+    [store, actions, isProjected, isCovered],
+  );
 
   // The effect below draws and measures the picture, so it has to run when any of these change.
   store.watchPicture();

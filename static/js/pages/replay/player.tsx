@@ -1,7 +1,7 @@
 // A replay's layout: the stage, the current command, and the chapter bar.
 
 import type { VNode } from "preact";
-import { useRef } from "preact/hooks";
+import { useMemo, useRef } from "preact/hooks";
 import { PowerButton } from "../../cluster/power-button.tsx";
 import { useSize } from "../../ui/use-size.ts";
 import { ClusterPicture } from "../../views/cluster-picture.tsx";
@@ -60,21 +60,24 @@ function Picture({
   const { choices, step } = playback;
   const isChoosing = playback.isChoosing && !isStill;
   const caption = isStill ? undefined : playback.narration.caption;
-  const powerButton = (name: string) =>
-    isChoosing &&
-    choices.includes(name) && <PowerButton name={name} power="on" onPress={() => playback.choose(name)} />;
   // Traffic keeps flowing at each stop, while a presenter talks.
   const isRunning = playback.isPlaying || !playback.index || stopsOf(playback.chapter).includes(playback.index);
-  const stage = {
-    isRunning,
-    isProjected,
-    powerButton,
-    hasCaption: !isStill,
-    caption: caption && isChoosing ? { ...caption, next: t("Press a power button to choose a node.") } : caption,
-    // While the viewer chooses a node, the power buttons are the only ones.
-    ...((isStill || isChoosing) && { select: undefined }),
-    ...(step && viewOf(step)),
-  };
+  // The stage follows the store by itself, and new settings would make it draw each frame twice.
+  const stage = useMemo(
+    () => ({
+      isRunning,
+      isProjected,
+      powerButton: (name: string) =>
+        isChoosing &&
+        choices.includes(name) && <PowerButton name={name} power="on" onPress={() => playback.choose(name)} />,
+      hasCaption: !isStill,
+      caption: caption && isChoosing ? { ...caption, next: t("Press a power button to choose a node.") } : caption,
+      // While the viewer chooses a node, the power buttons are the only ones.
+      ...((isStill || isChoosing) && { select: undefined }),
+      ...(step && viewOf(step)),
+    }),
+    [playback, isRunning, isProjected, isStill, isChoosing, step, JSON.stringify(caption)],
+  );
   return (
     <div class={styles.picture}>
       <ClusterPicture lab={playback} actions={null} view="nodes" isStill={isStill} stage={stage} />
