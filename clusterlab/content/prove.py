@@ -19,6 +19,8 @@ from clusterlab.content.lessons.loader import COURSE, Lesson
 from clusterlab.content.lessons.parts import SHOP_JOB_NAMES
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.problems import InvalidContent, Problem
+from clusterlab.content.sheets.proof import prove_classes
+from clusterlab.content.sheets.registry import FOLDER as CLASSES_DIR
 from clusterlab.content.tasks.proof import prove_task
 from clusterlab.content.tasks.registry import TASKS_DIR, task_folders
 from clusterlab.content.week.proof import SEEDS as WEEK_SEEDS
@@ -113,7 +115,7 @@ def _play_main_path(edition: Lesson) -> list[Problem]:
 
 def folders_of(path: Path) -> list[Path]:
     """Return the lesson, cause and task folders at a path. Raise InvalidContent if there are none."""
-    if path == WEEK_DIR or (archive.parse_name(path) and path.is_file()):
+    if path in (WEEK_DIR, CLASSES_DIR) or (archive.parse_name(path) and path.is_file()):
         return [path]
     if causes := find_causes(path):
         return causes
@@ -126,6 +128,8 @@ def folders_of(path: Path) -> list[Path]:
 
 
 def _prove_folder(folder: Path, say: Say, seeds: int) -> list[Problem]:
+    if folder == CLASSES_DIR:
+        return prove_classes(say)
     if folder == WEEK_DIR:
         return prove_week(say, range(1, seeds + 1) if seeds else WEEK_SEEDS)
     if (folder / TASK_FILE).is_file():
@@ -149,6 +153,7 @@ def report(arguments: list[str], say: Say = print, seeds: int = 0) -> bool:
         *find_causes(ALERTS_DIR),
         *task_folders(TASKS_DIR),
         WEEK_DIR,
+        CLASSES_DIR,
     ]
     found: dict[Path, list[Problem]] = {}
     causes = []

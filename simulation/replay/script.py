@@ -59,11 +59,18 @@ def _read_close_up(script: Script, index: int) -> tuple[str, str] | None:
     text = read_comment(script, "zoom", index).get("en")
     if not text:
         return None
-    kind, _, name = text.partition(" ")
-    if kind not in CLOSE_UP_KINDS or (not name and kind != "Cluster"):
+    if (close_up := parse_close_up(text)) is None:
         kinds = ", ".join(CLOSE_UP_KINDS)
         problem = f'Write "# zoom: KIND NAME". The kinds are {kinds}'
         raise ScriptError(script.statements[index].line, problem)
+    return close_up
+
+
+def parse_close_up(text: str) -> tuple[str, str] | None:
+    """Return the kind and the key that a text such as `Service cart` names, if that kind has a close-up."""
+    kind, _, name = " ".join(text.split()).partition(" ")
+    if kind not in CLOSE_UP_KINDS or (not name and kind != "Cluster"):
+        return None
     return kind, f"default/{name}" if CLOSE_UP_KINDS[kind] and "/" not in name else name
 
 

@@ -310,7 +310,12 @@ OUTCOMES = [
         ["kubectl create ingress raffle --class=traefik '--rule=shop.local/raffle*=page:80'", 5],
         check_the_class_is_explained_once,
     ),
-    (11, "own", [Edit("own.yaml", "path: /page", "path: /raffle"), 5], check_only_one_fault_is_named),
+    (
+        11,
+        "own",
+        [Edit("own.yaml", "path: /page", "path: /raffle"), 5],
+        check_only_one_fault_is_named,
+    ),
     (
         27,
         "be-the-controller",

@@ -74,8 +74,9 @@ def _start_cue(room: Classroom, sheet: Sheet) -> None:
     moment = bookmarks.find_moment(room, "name", cue.revisit) if cue.revisit else None
     if moment is not None:
         bookmarks.return_to_moment(room, moment)
-    elif cue.restart is not None:
-        lab_control.switch_shared_lab(room, lab_control.open_lab(sheet, cue.restart).lab)
+    elif cue.restart is not None and room.pins:
+        # Before the first cue, the lab is already new.
+        lab_control.switch_shared_lab(room, lab_control.open_lab(sheet, room.cue).lab)
     if cue.bookmark:
         bookmarks.add_moment(room, cue.bookmark)
     lab_control.pin_shared_lab(room, str(room.cue))
@@ -160,7 +161,9 @@ def _enter(command: Command, number: int) -> None:
 
 
 def jump_targets(room: Classroom, sheet: Sheet) -> list[dict[str, int]]:
-    """Return the later cues that don't depend on the ones in between: the challenge, and those with a fresh lab."""
+    """Return the cues that don't depend on the ones before: every scene's first, or a later challenge or fresh lab."""
+    if room.started_at and sheet.scenes:
+        return [{"cue": scene.first_cue, "is_challenge": False} for scene in sheet.scenes]
     if room.started_at is None or room.mode == Classroom.OWN:
         return []
     challenges = {step.id for step in sheet.steps if step.challenge}
@@ -179,13 +182,14 @@ def jump_targets(room: Classroom, sheet: Sheet) -> list[dict[str, int]]:
 
 
 def _jump(command: Command) -> None:
-    """Skip ahead to one of the jump targets."""
+    """Go to one of the jump targets."""
     room, sheet, number = command.room, command.sheet, command.fields.get("cue")
     if type(number) is not int or number not in [each["cue"] for each in jump_targets(room, sheet)]:
         raise Refused("cue-unknown")
     recording.record(room, "cue", cue=number)
     lab_control.send_scene(room.link, {"pace": {"paused": True}, "watch": None})
     room.cue, room.asked, room.poster = number, "", False
+    lab_control.forget_later_cues(room)
     _start_cue(room, sheet)
     resume_point.clear_if_passed(room)
     arrive(room, sheet)
@@ -204,7 +208,7 @@ def _return(command: Command) -> None:
 def _asked_before(sheet: Sheet, number: int) -> str:
     """Return the key of the question that stood there when a cue began, empty if none did."""
     has_shown = False
-    for cue in reversed(sheet.cues[:number]):
+    for cue in reversed(sheet.cues[sheet.scene_at(number).first_cue : number]):
         asked = cue.question
         if asked is not None:
             # A question that the lab hasn't decided yet reappears after any cues that show text.
@@ -235,6 +239,7 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
             (cue.show or cue.restart is not None)
             and not polls.is_pending(polls.current_question(room))
         )
+        or sheet.scene_at(room.cue).first_cue == room.cue
     ):
         room.asked = ""
     room.recalled = (

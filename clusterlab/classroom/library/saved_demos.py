@@ -246,7 +246,9 @@ class SheetWriter:
             blocks = [[*head, *(f"# {each}" for each in advice)]]
         else:
             lines = self.room.sheet.splitlines()
-            starts = [0, *(cue.line - 1 for cue in self.sheet.cues[1:]), len(lines)]
+            headings = {scene.first_cue: scene.line for scene in self.sheet.scenes}
+            later = enumerate(self.sheet.cues[1:], 1)
+            starts = [0, *(headings.get(n, cue.line) - 1 for n, cue in later), len(lines)]
             blocks = [lines[start:end] for start, end in pairwise(starts)]
         spare = sheet_limits.CUES_MAX - len(blocks)
         text: list[str] = []
@@ -254,7 +256,8 @@ class SheetWriter:
             text += ["\n".join(block).strip("\n"), ""]
             for lines in self.cues.get(number, []):
                 if spare > 0:
-                    text.append("cue" if cue.minute is None else f"cue {cue.minute}")
+                    start = self.sheet.scene_at(number).start
+                    text.append("cue" if cue.minute is None else f"cue {cue.minute - start}")
                 text += [*lines, ""]
                 spare -= 1
         return "\n".join(text)

@@ -59,14 +59,14 @@ def send_scene(link: Link | None, body: dict[str, Any]) -> None:
 # --- the shared lab
 
 
-def open_lab(sheet: Sheet, step: str = "") -> Link:
-    """Open the lab that a class, or a step of its lesson, begins with."""
+def open_lab(sheet: Sheet, cue: int) -> Link:
+    """Open a new lab for a cue: its scene's, or that of the lesson step that it restarts."""
     if task := sheet.challenge:
         return forks.adopt_lab(*_set_up(task))
     lesson = sheet.edition
     if lesson is None:
-        return lifecycle.open_lab(sheet.scenario)
-    found = lesson.structure.step(step)
+        return lifecycle.open_lab(sheet.scene_at(cue).scenario)
+    found = lesson.structure.step(sheet.cues[cue].restart or "")
     setup: LabSetup = (found.lab if found else None) or lesson.structure.lab
     return lifecycle.open_lab(setup.scenario, content=lesson_scenario(lesson, setup))
 
@@ -79,7 +79,7 @@ def _set_up(task: Task) -> tuple[Snapshot, int]:
 
 def create_shared_lab(room: Classroom, sheet: Sheet) -> None:
     """Create the shared lab, which exists before the class starts."""
-    room.link = room.link or open_lab(sheet, sheet.cues[0].restart or "")
+    room.link = room.link or open_lab(sheet, 0)
     room.view = Link.objects.create(lab=room.link.lab, role=Link.VIEWER)
     # Its clock is on the wall while they come in.
     send_scene(room.link, {"pace": {"paused": True}})
@@ -109,9 +109,14 @@ def return_to_pin(room: Classroom, lab_id: str, pin: str) -> None:
 def rewind_to_cue(room: Classroom, sheet: Sheet) -> None:
     """Restore the shared lab to the start of the current cue, and play the cue again."""
     return_to_pin(room, *room.pins[str(room.cue)])
+    forget_later_cues(room)
+    play_cue(room, sheet, 0)
+
+
+def forget_later_cues(room: Classroom) -> None:
+    """Drop the pins after the current cue, so that those cues start from the current lab."""
     later = {each for each in room.pins if each != SELF_PACED_PIN and int(each) > room.cue}
     room.pins = {each: kept for each, kept in room.pins.items() if each not in later}
-    play_cue(room, sheet, 0)
 
 
 def switch_shared_lab(room: Classroom, lab: Lab) -> None:

@@ -22,8 +22,8 @@ def describe_view(sheet: Sheet, place: int, is_asking: bool) -> dict[str, Any]:
         step, phase = pictured_step(lesson.structure, sheet.cues[: place + 1])
         view = view if step.challenge else lesson.structure.view_of(step)
         is_settled = is_settled and step.is_settled(phase or "say")
-    elif sheet.scenario in STARTING_POINTS:
-        view = View(view=STARTING_POINTS[sheet.scenario].view)
+    elif (scenario := sheet.scene_at(place).scenario) in STARTING_POINTS:
+        view = View(view=STARTING_POINTS[scenario].view)
     view = msgspec.structs.replace(view, **changes)
     return {
         "view": view.view,
@@ -67,10 +67,10 @@ def _prepare_display(name: str, text: str, lines: tuple[int, ...]) -> dict[str, 
 
 
 def _changes(sheet: Sheet, place: int) -> dict[str, Any]:
-    """Return what the cues so far have chosen. Moving to another lesson step starts afresh."""
+    """Return what the scene's cues so far have chosen. Moving to another lesson step starts afresh."""
     changes: dict[str, Any] = {}
     step = ""
-    for cue in sheet.cues[: place + 1]:
+    for cue in sheet.cues[sheet.scene_at(place).first_cue : place + 1]:
         if step and cue.step not in ("", step):
             changes = {}
         step = cue.step or step

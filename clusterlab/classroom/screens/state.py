@@ -116,14 +116,21 @@ def _cue(room: Classroom, sheet: Sheet) -> Fields:
         "of": len(sheet.cues),
         "kind": cue.kind,
         "minute": cue.minute,
+        "scene": sheet.scene_at(room.cue).title if sheet.scenes else None,
         "show": cue.show,
+        "is_owner": cue.is_owner,
         "terminal": cue.terminal,
         "mark": cue.mark,
         "display": cue_views.describe_display(cue, room.values),
-        "highlight": cue.highlight and dict(zip(("kind", "key"), cue.highlight, strict=True)),
+        "highlight": _as_target(cue.highlight),
+        "close_up": _as_target(sheet.close_up_at(room.cue)),
         "url": cue.url,
         "step": self_paced.step_at_cue(sheet, room.cue),
     }
+
+
+def _as_target(named: tuple[str, str] | None) -> Fields | None:
+    return named and dict(zip(("kind", "key"), named, strict=True))
 
 
 def _picture(room: Classroom, sheet: Sheet, is_asking: bool) -> Fields:
@@ -226,6 +233,10 @@ def _for_instructor(
             for each in told
         ],
         "left": _brief(room, room.left["cue"], sheet) if room.left else None,
+        "scenes": [
+            {"cue": each.first_cue, "title": each.title, "minutes": each.minutes}
+            for each in sheet.scenes
+        ],
         "jumps": cue_actions.jump_targets(room, sheet),
         "visited": sorted(int(each) for each in room.pins if each.isdigit()),
         "projector": f"/class/{room.id}/projector?k={room.secret}",
@@ -281,6 +292,7 @@ def _first_action(cue: Cue, lines: list[str]) -> LocalizedText:
     actions = [
         *(line.partition("\n")[0] for line in lines),
         cue.highlight and write_highlight(*cue.highlight),
+        cue.zoom and f"zoom {' '.join(cue.zoom).strip() or 'out'}",
         cue.url and f"open {cue.url}",
         cue.view and f"view {cue.view['view']}",
         cue.display and cue.display.name and f"display {cue.display.name}",

@@ -18,7 +18,7 @@ LocalizedText = dict[str, Body]
 
 
 class CuePart(msgspec.Struct):
-    """One scene of a cue: what happens in the shared lab, and what the class then waits for."""
+    """One part of a cue: what happens in the shared lab, and what the class then waits for."""
 
     scene: Scene
     step: str = ""
@@ -72,12 +72,15 @@ class Cue(msgspec.Struct):
 
     line: int
     minute: int | None = None
+    """Counted from the start of the class, although a scene's cues are written from the scene's start."""
     note: LocalizedText = {}
     """What the instructor says before it happens; nobody else sees it."""
     after: LocalizedText = {}
     """What they say once it has happened, until the next press."""
     show: LocalizedText = {}
     """The text that every screen shows."""
+    is_owner: bool = False
+    """The shop's owner says that text."""
     step: str = ""
     """The step of the lesson that it comes to."""
     light: list[str] = []
@@ -101,10 +104,12 @@ class Cue(msgspec.Struct):
     own: SelfPacedRange | None = None
     together: bool = False
     restart: str | None = None
-    """Restarts the shared lab with this lesson step's setup, or with the class's initial setup if empty."""
+    """Restarts the shared lab with this lesson step's setup, or with its scene's or class's if empty."""
     display: Display | None = None
     highlight: tuple[str, str] | None = None
     """The kind and key of an object to point at on every screen."""
+    zoom: tuple[str, str] | None = None
+    """The kind and key of an object whose close-up opens. An empty kind returns to the shop."""
     url: str = ""
     """A page of the lab's app to show on every screen."""
     output: str = ""
@@ -120,7 +125,7 @@ class Cue(msgspec.Struct):
     def is_empty(self) -> bool:
         """Tell whether nothing happens in it, and nothing is shown."""
         is_visible = self.show or self.view or self.display or self.highlight or self.url
-        is_active = self.together or self.bookmark or self.reveal or self.dismiss
+        is_active = self.zoom or self.together or self.bookmark or self.reveal or self.dismiss
         return self.kind == "say" and not (is_visible or is_active)
 
     @property
@@ -137,6 +142,21 @@ class Cue(msgspec.Struct):
         return "act" if self.parts or self.revisit or self.restart is not None else "say"
 
 
+class SheetScene(msgspec.Struct):
+    """A few minutes of cues with their own starting lab, which can be skipped, repeated or moved."""
+
+    name: str
+    line: int
+    first_cue: int
+    start: int
+    """The minute of the class at which it's planned to start."""
+    scenario: str
+    title: dict[str, str] = {}
+    minutes: int = 0
+    homework: list[str] = []
+    """The names of the lessons that practice it."""
+
+
 class Sheet(msgspec.Struct):
     """A whole cue sheet."""
 
@@ -145,6 +165,8 @@ class Sheet(msgspec.Struct):
     scenario: str = ""
     minutes: int = 0
     cues: list[Cue] = []
+    scenes: list[SheetScene] = []
+    """Empty if the sheet has no `scene` line. All of its cues then share one lab."""
     edition: Lesson | None = None
     """The edition of its lesson that the cues refer to."""
     survival: str = ""
@@ -179,6 +201,17 @@ class Sheet(msgspec.Struct):
     def is_demo(self) -> bool:
         """Return whether the class has no script."""
         return not self.lesson and len(self.cues) == 1 and self.cues[0].is_empty
+
+    def scene_at(self, cue: int) -> SheetScene:
+        """Return the scene that a cue belongs to. A sheet without scenes is one scene."""
+        whole = SheetScene("", 1, 0, 0, self.scenario, self.title, self.minutes)
+        return next((each for each in reversed(self.scenes) if each.first_cue <= cue), whole)
+
+    def close_up_at(self, cue: int) -> tuple[str, str] | None:
+        """Return the kind and key of the object that the scene's cues have opened by this one."""
+        earlier = reversed(self.cues[self.scene_at(cue).first_cue : cue + 1])
+        zoom = next((each.zoom for each in earlier if each.zoom), None)
+        return zoom if zoom and zoom[0] else None
 
     def asked(self, key: str) -> SheetQuestion | None:
         """Return a question that is asked in it, by its key."""

@@ -30,7 +30,11 @@ export interface Cue {
   n: number;
   of: number;
   step: string;
+  /** The title of its scene, if the class has scenes. */
+  scene: Record<string, string> | null;
   show: Localized;
+  /** Whether the shop's owner says that text. */
+  is_owner: boolean;
   /** Whether its text goes beside the question. */
   beside: boolean;
   /** A command whose output to show, and the start of the line to mark. */
@@ -38,6 +42,7 @@ export interface Cue {
   mark: string;
   display: { name: string; text: string; lines: number[] } | null;
   highlight: Selection | null;
+  close_up: Selection | null;
   url: string;
 }
 
@@ -140,6 +145,7 @@ export interface StaffState extends ClassState, Record<"has_own_labs" | "skippin
   cues: CueSummary[];
   visited: number[];
   /** The later cues that the class can skip to. */
+  scenes: { cue: number; title: Record<string, string>; minutes: number }[];
   jumps: { cue: number; is_challenge: boolean }[];
   /** Where the class was before it went back. */
   left: CueSummary | null;

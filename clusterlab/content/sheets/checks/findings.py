@@ -86,9 +86,18 @@ def check_outcome(
 
 def check_highlight(lab: Lab, cue: Cue) -> str:
     """Check that the object that a cue highlights exists."""
-    if cue.highlight is None:
-        return ""
-    kind, key = cue.highlight
+    return _check_object(lab, *cue.highlight) if cue.highlight else ""
+
+
+def check_zoom(lab: Lab, cue: Cue) -> str:
+    """Check that the object that a cue opens exists. A Deployment's name also opens its pod or its autoscaler."""
+    kind, key = cue.zoom or ("", "")
+    is_of_app = kind in ("Pod", "HorizontalPodAutoscaler") and key in _keys_of(lab, "Deployment")
+    # An image can be opened before it's built.
+    return "" if is_of_app or kind in ("", "Cluster", "Image") else _check_object(lab, kind, key)
+
+
+def _check_object(lab: Lab, kind: str, key: str) -> str:
     keys = _keys_of(lab, kind)
     if key in keys:
         return ""

@@ -58,11 +58,12 @@ class Meters:
         self.work.spend(WORK_MAX - budget.left)
 
 
-def scenario_of(draft: Draft, step: str) -> tuple[str, str]:
-    """Return the name and the text of the scenario that a class, or a step of its lesson, starts with."""
+def scenario_of(draft: Draft, cue: int) -> tuple[str, str]:
+    """Return the name and the text of the scenario of a new lab at a cue."""
     if draft.lesson is None:
-        return draft.sheet.scenario, catalogue.content_of(draft.sheet.scenario)
-    found = draft.lesson.structure.step(step)
+        name = draft.sheet.scene_at(cue).scenario
+        return name, catalogue.content_of(name)
+    found = draft.lesson.structure.step(draft.sheet.cues[cue].restart or "")
     setup = (found.lab if found else None) or draft.lesson.structure.lab
     return setup.scenario, lesson_scenario(draft.lesson, setup)
 
@@ -90,11 +91,11 @@ class PlayedLab(Runner):
         """Why the lab refused a line, by ID."""
 
     @classmethod
-    def open(cls, draft: Draft, step: str, meters: Meters) -> "PlayedLab":
-        """Return the lab that a class, or a step of its lesson, starts with."""
+    def open(cls, draft: Draft, cue: int, meters: Meters) -> "PlayedLab":
+        """Return the new lab that a class would open at a cue."""
         if task := draft.sheet.challenge:
             return cls(Moment(Snapshot.take(open_fresh_lab(task)), {}), meters)
-        name, content = scenario_of(draft, step)
+        name, content = scenario_of(draft, cue)
         content = with_school_images(content, school_images())
         genesis = Genesis(DEFAULT_SEED, name, content, CREATED_AT)
         return cls(Moment(first_snapshot(genesis), {}), meters)

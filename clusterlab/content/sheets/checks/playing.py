@@ -29,7 +29,7 @@ class SheetPlayer:
     def __init__(self, draft: Draft) -> None:
         self.draft, self.meters = draft, Meters()
         self.problems: list[Problem] = []
-        self.stage = PlayedLab.open(draft, draft.sheet.cues[0].restart or "", self.meters)
+        self.stage = PlayedLab.open(draft, 0, self.meters)
         self.is_running = True
         self.line = 0
         """The number of the line that is being played."""
@@ -96,6 +96,8 @@ class SheetPlayer:
             self._warn(
                 line.number, "" if was_there else findings.check_highlight(self.stage.lab, cue)
             )
+        for line in source.find("zoom")[-1:]:
+            self._warn(line.number, findings.check_zoom(self.stage.lab, cue))
         self._check_rows(cue, source)
         for line in source.find("mark")[-1:]:
             result = self.stage.results.get(self.on_screen)
@@ -106,7 +108,7 @@ class SheetPlayer:
             self.stage = PlayedLab(self.bookmarks[cue.revisit], self.meters)
             self.is_running = False
         elif cue.restart is not None and number:
-            self.stage = PlayedLab.open(self.draft, cue.restart, self.meters)
+            self.stage = PlayedLab.open(self.draft, number, self.meters)
             self.is_running = True
         if cue.bookmark:
             self.bookmarks[cue.bookmark] = self.stage.save()

@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 
 from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets.checks.played_lab import scenario_of
-from clusterlab.content.sheets.cues import Cue
+from clusterlab.content.sheets.cues import Cue, Sheet
 from clusterlab.content.sheets.language.draft import CueSource, Draft
 from clusterlab.content.sheets.language.files import names_in, plain_name
 from clusterlab.content.sheets.language.lines import Line, split_word
@@ -22,7 +22,7 @@ MANIFEST_ARGUMENT = re.compile(r"\s(?:-f|--filename)[= ]\s*([\w./-]+\.(?:ya?ml|j
 
 def find_warnings(draft: Draft) -> Iterator[Problem]:
     """Yield the warnings for a sheet's valid lines."""
-    yield from _check_minutes(draft.sheet.cues)
+    yield from _check_minutes(draft.sheet)
     for cue, source in zip(draft.sheet.cues, draft.sources, strict=True):
         yield from _check_answers(cue, source)
         yield from _check_order(source)
@@ -34,10 +34,15 @@ def find_warnings(draft: Draft) -> Iterator[Problem]:
         yield from _check_files(draft)
 
 
-def _check_minutes(cues: list[Cue]) -> Iterator[Problem]:
-    timed = [(cue.line, cue.minute) for cue in cues if cue.minute is not None]
-    for (_, before), (line, minute) in pairwise(timed):
-        if minute < before:
+def _check_minutes(sheet: Sheet) -> Iterator[Problem]:
+    timed = [
+        (scene, cue.line, cue.minute - scene.start)
+        for number, cue in enumerate(sheet.cues)
+        for scene in [sheet.scene_at(number)]
+        if cue.minute is not None
+    ]
+    for (earlier_scene, _, before), (scene, line, minute) in pairwise(timed):
+        if minute < before and scene == earlier_scene:
             text = gettext(
                 "Minute {minute} comes after minute {before}. Cues run from top to bottom, so change the minute or move the cue."
             )
@@ -121,8 +126,8 @@ def describe_broken_condition(problem: str) -> str:
 def _check_files(draft: Draft) -> Iterator[Problem]:
     """Check kubectl's manifests. To be safe, assume that any other mention of a name creates that file."""
     mentioned: set[str] = set()
-    steps = {"", *(cue.restart or "" for cue in draft.sheet.cues)}
-    scenarios = "".join(scenario_of(draft, step)[1] for step in steps)
+    starts = (n for n, cue in enumerate(draft.sheet.cues) if not n or cue.restart is not None)
+    scenarios = "".join({scenario_of(draft, number)[1] for number in starts})
     for cue, source in zip(draft.sheet.cues, draft.sources, strict=True):
         commands = ((text, part.files) for part in cue.parts for text in part.scene.lines)
         for (text, files), line in zip(commands, source.commands, strict=True):

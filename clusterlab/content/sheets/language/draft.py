@@ -42,6 +42,8 @@ class Draft(msgspec.Struct):
     lesson: Lesson | None
     files: dict[str, str]
     """The files that the next line can use."""
+    shared_files: dict[str, str] = {}
+    """The files from above the first scene, which every scene starts with."""
     errors: list[ScriptError] = []
     sources: list[CueSource] = []
     """One for each cue."""
@@ -61,6 +63,16 @@ class Draft(msgspec.Struct):
     def cue(self) -> Cue:
         """The cue that is being parsed."""
         return self.sheet.cues[-1]
+
+    @property
+    def is_in_scene_heading(self) -> bool:
+        """Whether the latest scene has no cue yet."""
+        return bool(self.sheet.scenes) and self.sheet.scenes[-1].first_cue == len(self.sheet.cues)
+
+    @property
+    def earlier_cues(self) -> list[Cue]:
+        """The cues that the current one can refer to, which are those of its own scene."""
+        return self.sheet.cues[self.sheet.scene_at(len(self.sheet.cues)).first_cue : -1]
 
     def step(self, line: Line, id: str) -> Step:
         """Return a step of the sheet's lesson, or raise ScriptError."""

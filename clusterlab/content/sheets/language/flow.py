@@ -57,7 +57,7 @@ def bookmark(draft: Draft, line: Line) -> None:
         raise mistake(
             line.number, gettext("This cue already has a bookmark. Move this line to a new cue.")
         )
-    if len(_bookmarks(draft)) >= limits.BOOKMARKS_MAX:
+    if sum(bool(cue.bookmark) for cue in draft.sheet.cues) >= limits.BOOKMARKS_MAX:
         text = gettext("Too many bookmarks. Use at most {limit}.")
         raise mistake(line.number, text.format(limit=limits.BOOKMARKS_MAX))
     draft.cue.bookmark = " ".join(check_length(line, limits.BOOKMARK_LETTERS_MAX).split())
@@ -65,12 +65,11 @@ def bookmark(draft: Draft, line: Line) -> None:
 
 def revisit(draft: Draft, line: Line) -> None:
     """Handle `revisit NAME`."""
-    name, known = " ".join(line.rest.split()), _bookmarks(draft)
+    name, known = (
+        " ".join(line.rest.split()),
+        [cue.bookmark for cue in draft.earlier_cues if cue.bookmark],
+    )
     if name not in known:
         text = gettext('No earlier cue has a bookmark named "{name}".').format(name=name)
         raise mistake(line.number, text, suggest(name, known))
     draft.cue.revisit = name
-
-
-def _bookmarks(draft: Draft) -> list[str]:
-    return [cue.bookmark for cue in draft.sheet.cues[:-1] if cue.bookmark]

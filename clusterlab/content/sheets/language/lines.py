@@ -11,13 +11,14 @@ from simulation.shell.limits import LINE_CHARACTERS_MAX
 from simulation.shell.parser import find_incomplete
 
 HEADERS = ("title", "lesson", "edition", "scenario", "survival-challenge", "minutes")
+SCENE_KEYWORDS = ("title", "minutes", "scenario", "homework")
 KEYWORDS = (
     *("cue", "note", "show", "quote", "ask", "answer", "when", "right", "recall", "do", "mark"),
     *("run", "wait", "until", "own", "together", "start-over", "view", "rows", "columns"),
     *("explanations", "file", "display", "highlight", "open", "bookmark", "revisit", "copy"),
-    *("picture", "output", "reveal", "dismiss"),
+    *("picture", "output", "reveal", "dismiss", "zoom", "owner", "scene", *SCENE_KEYWORDS),
 )
-TRANSLATED = ("note", "show", "ask", "answer", "copy")
+TRANSLATED = ("note", "show", "ask", "answer", "copy", "owner", "title")
 """Keywords that take a language suffix."""
 COMMANDS = frozenset({*FAULTS, *script.TERMINAL_COMMANDS, *script.SCRIPT_VERBS})
 """Commands that a cue may run without a prompt in front."""

@@ -11,9 +11,9 @@ from clusterlab.content.lessons.archive import FIRST_EDITION
 from clusterlab.content.lessons.registry import Lesson, all_lessons, edition_numbers, find_edition
 from clusterlab.content.sheets import limits
 from clusterlab.content.sheets.cues import Cue, Sheet
-from clusterlab.content.sheets.language import commands, files, flow, questions, screens
+from clusterlab.content.sheets.language import commands, files, flow, questions, scenes, screens
 from clusterlab.content.sheets.language.draft import CueSource, Draft, UnknownLesson
-from clusterlab.content.sheets.language.lines import Line, exact_headers, read_lines
+from clusterlab.content.sheets.language.lines import SCENE_KEYWORDS, Line, exact_headers, read_lines
 from clusterlab.content.sheets.language.mistakes import mistake, suggest
 from clusterlab.content.tasks.registry import survival_tasks
 from simulation.scenarios import catalogue
@@ -22,6 +22,7 @@ from simulation.scenarios.script import ScriptError
 HANDLERS: dict[str, Callable[[Draft, Line], None]] = {
     "note": screens.add_text,
     "show": screens.add_text,
+    "owner": screens.owner,
     "quote": screens.quote,
     "picture": screens.picture,
     "output": screens.set_output,
@@ -32,6 +33,7 @@ HANDLERS: dict[str, Callable[[Draft, Line], None]] = {
     "explanations": screens.set_view,
     "display": screens.display,
     "highlight": screens.highlight,
+    "zoom": screens.zoom,
     "open": screens.open_page,
     "ask": questions.ask,
     "answer": questions.answer,
@@ -96,6 +98,13 @@ def _read_for(lesson: Lesson | None, text: str, manifests: Mapping[str, str]) ->
             _read_line(draft, line)
         if len(draft.sheet.cues) > limits.CUES_MAX:
             return draft
+        if len(draft.sheet.scenes) > limits.CUES_MAX:
+            break
+    for scene in draft.sheet.scenes:
+        draft.sheet.minutes = scene.start + scene.minutes
+        scene.title = scene.title or {LANGUAGES[0]: scene.name}
+        with _collecting(draft):
+            scenes.check_scene(draft, scene)
     if not draft.sheet.cues:
         draft.sheet.cues, draft.sources = [Cue(1)], [CueSource()]
     for cue, source in zip(draft.sheet.cues, draft.sources, strict=True):
@@ -142,22 +151,17 @@ def _read_within_limits(text: str) -> list[Line]:
 
 
 def _read_headers(draft: Draft, headers: dict[str, tuple[int, str]]) -> None:
-    sheet, lessons = draft.sheet, all_lessons()
+    sheet = draft.sheet
     number, sheet.lesson = headers.get("lesson", (0, ""))
-    if sheet.lesson and draft.lesson is None:
-        text = gettext('Unknown lesson "{name}".').format(name=sheet.lesson)
-        draft.errors.append(mistake(number, text, suggest(sheet.lesson, list(lessons))))
+    if sheet.lesson:
+        with _collecting(draft):
+            scenes.check_lesson(number, sheet.lesson)
     number, scenario = headers.get("scenario", (0, ""))
     sheet.scenario = scenario or catalogue.DEFAULT
-    if scenario and scenario not in catalogue.names():
-        text = gettext('Unknown scenario "{name}".').format(name=scenario)
-        draft.errors.append(mistake(number, text, suggest(scenario, catalogue.names())))
-    number, minutes = headers.get("minutes", (0, "0"))
-    if re.fullmatch("[0-9]{1,3}", minutes):
-        sheet.minutes = int(minutes)
-    else:
-        text = gettext('Set minutes to a whole number up to 999, not "{text}".')
-        draft.errors.append(mistake(number, text.format(text=minutes)))
+    with _collecting(draft):
+        scenes.check_scenario(number, sheet.scenario)
+    with _collecting(draft):
+        sheet.minutes = scenes.read_minutes(*headers.get("minutes", (0, "0")))
     for language in LANGUAGES:
         if title := headers.get(f"title.{language}", headers.get("title")):
             sheet.title[language] = title[1]
@@ -195,7 +199,11 @@ def _read_line(draft: Draft, line: Line) -> None:
         _start_cue(draft, line)
     elif line.word == "file":
         files.define_file(draft, line)
-    elif not draft.sheet.cues:
+    elif line.word == "scene":
+        scenes.start_scene(draft, line)
+    elif line.word in SCENE_KEYWORDS:
+        scenes.describe_scene(draft, line)
+    elif not draft.sheet.cues or draft.is_in_scene_heading:
         raise mistake(line.number, gettext('This line is not part of a cue. Add "cue 0" above it.'))
     elif line.word in NEEDS_ARGUMENT and not line.rest:
         text = gettext('The line is incomplete. Add something after "{word}".')
@@ -206,12 +214,13 @@ def _read_line(draft: Draft, line: Line) -> None:
 
 
 def _start_cue(draft: Draft, line: Line) -> None:
-    draft.sheet.cues.append(Cue(line.number))
+    is_first, start = draft.is_in_scene_heading, draft.sheet.scene_at(len(draft.sheet.cues)).start
+    draft.sheet.cues.append(Cue(line.number, restart="" if is_first else None, together=is_first))
     draft.sources.append(CueSource())
     if not re.fullmatch("[0-9]{0,3}", line.rest):
         text = gettext('Expected a minute, as in "cue 15", but found "{text}".')
         raise mistake(line.number, text.format(text=line.rest))
-    draft.cue.minute = int(line.rest) if line.rest else None
+    draft.cue.minute = start + int(line.rest) if line.rest else None
     if len(draft.sheet.cues) > limits.CUES_MAX:
         text = gettext("Too many cues. Use at most {limit}.")
         raise mistake(line.number, text.format(limit=limits.CUES_MAX))

@@ -73,7 +73,12 @@ def _split_letter(draft: Draft, line: Line) -> tuple[SheetQuestion, str, str]:
 
 def recall(draft: Draft, line: Line) -> None:
     """Handle `recall`, which names a lesson's question by its step, and any question by its minute."""
-    names = {str(cue.minute): cue.question.key for cue in draft.sheet.cues[:-1] if cue.question}
+    start = draft.sheet.scene_at(len(draft.sheet.cues)).start
+    names = {
+        str(cue.minute and cue.minute - start): cue.question.key
+        for cue in draft.earlier_cues
+        if cue.question
+    }
     names |= {key: key for key in names.values()}
     if line.rest in names:
         draft.cue.recall = names[line.rest]
@@ -86,7 +91,7 @@ def recall(draft: Draft, line: Line) -> None:
 
 def reveal(draft: Draft, line: Line) -> None:
     """Handle `reveal`, which shows the right answer to the latest question."""
-    earlier = [cue.question for cue in draft.sheet.cues[:-1] if cue.question]
+    earlier = [cue.question for cue in draft.earlier_cues if cue.question]
     if not earlier or not earlier[-1].right:
         text = gettext('"reveal" needs a question with a "right" line in an earlier cue.')
         raise mistake(line.number, text)

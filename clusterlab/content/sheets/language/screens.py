@@ -14,6 +14,7 @@ from clusterlab.content.sheets.language.lines import PROMPT, Line, split_word
 from clusterlab.content.sheets.language.mistakes import mistake, suggest
 from simulation.kubectl.cli.resources import RESOURCES_BY_NAME
 from simulation.lab.browser import InvalidRequest, parse_address
+from simulation.replay.script import CLOSE_UP_KINDS, parse_close_up
 
 DISPLAYED = re.compile(rf"{NAME}(?:\s+at\s+(.+))?")
 HIGHLIGHTED = re.compile(
@@ -27,6 +28,11 @@ def add_text(draft: Draft, line: Line) -> None:
     """Handle `note` and `show`. A note below a cue's actions is for afterward."""
     field = "after" if line.word == "note" and not draft.cue.is_empty else line.word
     setattr(draft.cue, field, with_paragraph(getattr(draft.cue, field), line))
+
+
+def owner(draft: Draft, line: Line) -> None:
+    """Handle `owner TEXT`, which shows the text as the shop's owner's words."""
+    draft.cue.show, draft.cue.is_owner = with_paragraph(draft.cue.show, line), True
 
 
 def with_paragraph(text: LocalizedText, line: Line) -> LocalizedText:
@@ -159,6 +165,14 @@ def highlight(draft: Draft, line: Line) -> None:
     else:
         text = gettext('Unknown kind "{kind}".').format(kind=found[1])
         raise mistake(line.number, text, suggest(kind, [*RESOURCES_BY_NAME, *DOCKER_KINDS]))
+
+
+def zoom(draft: Draft, line: Line) -> None:
+    """Handle `zoom KIND NAME` and `zoom out`."""
+    draft.cue.zoom = ("", "") if line.rest == "out" else parse_close_up(line.rest)
+    if draft.cue.zoom is None:
+        text = gettext('Write "zoom KIND NAME" or "zoom out". The kinds are {kinds}.')
+        raise mistake(line.number, text.format(kinds=", ".join(CLOSE_UP_KINDS)))
 
 
 def open_page(draft: Draft, line: Line) -> None:

@@ -73,7 +73,7 @@ export function screenOf(state: ClassState, mirror: Mirror, cueCommand: Command 
   return {
     picture: view ? { ...picture, view, figures: [], rows: [], columns: ALL_COLUMNS, isWholeLab: true } : picture,
     selection,
-    closeUp: mirror.close_up,
+    closeUp: mirror.close_up ?? state.cue.close_up,
     past,
     why: !why || isVoting(state.question) ? null : why === "selection" ? selection : { entry: Number(why) },
     hidesForecasts: mirror.hides_forecasts,

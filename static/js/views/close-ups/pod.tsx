@@ -31,7 +31,11 @@ function useFollowed(store: Tables, key?: string): { pod?: KeyedPod; former?: Ke
   const pods = store.table("pod");
   if (!key) return {};
   const known = Object.keys(pods);
-  if (memory.current?.opened !== key) memory.current = pods[key] && { opened: key, last: { ...pods[key], key }, known };
+  if (memory.current?.opened !== key) {
+    // A script can't know a pod's generated name, so it names the app.
+    const first = pods[key] ? key : known.find((each) => `${pods[each].ns}/${pods[each].app}` === key);
+    memory.current = first ? { opened: key, last: { ...pods[first], key: first }, known } : null;
+  }
   if (!memory.current) return {};
   const next = model.successorOf(store, memory.current.last, memory.current.known);
   if (next) memory.current = { opened: key, last: next, known, former: memory.current.last };

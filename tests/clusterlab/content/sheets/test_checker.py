@@ -13,6 +13,7 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets import generator, limits, registry
 from clusterlab.content.sheets.checker import check, quick_check
 from clusterlab.content.sheets.loader import parse_sheet
+from clusterlab.content.sheets.proof import prove_class
 from clusterlab.jobs import worker
 from clusterlab.jobs.models import HEAVY, Job
 from simulation.kernel.reasons import Refused
@@ -241,7 +242,7 @@ def test_the_command_checks_a_file_with_the_manifests_next_to_it(tmp_path: Path)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", registry.read_sources())
 def test_a_bundled_sheet_has_no_problems(name: str) -> None:
-    assert check(registry.read_sources()[name], {}) == []
+    assert prove_class(name, print) == []
 
 
 @pytest.mark.slow

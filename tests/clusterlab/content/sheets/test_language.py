@@ -10,7 +10,7 @@ from clusterlab.content.sheets import attachments, headers, limits, writer
 from clusterlab.content.sheets import limits as file_limits
 from clusterlab.content.sheets.cues import Cue, Display, SelfPacedRange
 from clusterlab.content.sheets.language.draft import parse_inline
-from clusterlab.content.sheets.language.lines import COMMANDS, KEYWORDS
+from clusterlab.content.sheets.language.lines import COMMANDS, KEYWORDS, SCENE_KEYWORDS
 from clusterlab.content.sheets.language.parser import HANDLERS
 from clusterlab.content.sheets.loader import parse_sheet
 from simulation.scenarios.script import ScriptError
@@ -28,7 +28,7 @@ def commands_of(text: str) -> list[str]:
 
 
 def test_no_keyword_hides_a_command() -> None:
-    assert set(KEYWORDS) == {"cue", "file", *HANDLERS}
+    assert set(KEYWORDS) == {"cue", "file", "scene", *SCENE_KEYWORDS, *HANDLERS}
     assert set(KEYWORDS) & COMMANDS == {"wait"}
     assert commands_of("cue\ntype kubectl\n") == ["type kubectl"]
 
