@@ -43,6 +43,7 @@ from tools import (
     bench_pages,
     bench_paste,
     bench_scale,
+    bench_scenes,
     bench_server,
     bench_tries,
     bench_visits,
@@ -309,6 +310,12 @@ def lessons() -> list[Row]:
 def classroom() -> Iterable[Row]:
     """Measure a class of two hundred with a lab each."""
     return bench_class.measure_classroom(make_row)
+
+
+@bench
+def scenes() -> Iterable[Row]:
+    """Measure how long a class of two hundred waits for a new scene."""
+    return bench_scenes.measure_scene_changes(make_row)
 
 
 @bench

@@ -1,13 +1,15 @@
 // What can be done at the vote: propose a change, cut the cable, and choose the number of nodes.
 
+import { signal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { namesOf } from "../../cluster/inventory.ts";
+import type { Lab } from "../../core/lab.ts";
 import { quorumOf } from "../../core/quorum.ts";
 import { t } from "../../words.js";
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { useView } from "../figures/kit/view.ts";
-import { Lever, placeOf, runLine, useLevers } from "./kit/lever.tsx";
+import { lastPulled, Lever, Line, placeOf, runLine, useLevers } from "./kit/lever.tsx";
 import { cableLine, proposalOf, quorumFor, resizeLine, type Vote } from "./vote-model.ts";
 import styles from "./vote-levers.module.css";
 
@@ -36,10 +38,13 @@ export function Propose({ isAgain }: { isAgain: boolean }): VNode | null {
   );
 }
 
+const cableCommand = signal("");
+
 export function Cable({ vote }: { vote: Vote }): VNode {
   const [{ store, actions }, lab] = [useView(), useLevers()];
   const line = cableLine(store, vote);
-  const toggle = actions?.toggleCable ?? (lab && (() => runLine(lab, line, "cable")));
+  const pull = (lab: Lab) => runLine(lab, (cableCommand.value = line), (lastPulled.value = "cable"));
+  const toggle = actions?.toggleCable ?? (lab && (() => pull(lab)));
   return (
     <div class={styles.cable} style={{ "--left": vote.sides[0].length }} data-cut={vote.isCut || undefined}>
       {toggle ? (
@@ -79,7 +84,12 @@ export function SizeLever(): VNode {
     isOn: size === (goal?.size ?? members.length),
     onPulled: () => setGoal({ size, sentAt: members.length }),
   }));
-  return <Lever label={sizeLabel()} noteLabel={t("May be down")} choices={choices} />;
+  return (
+    <>
+      <Lever label={sizeLabel()} noteLabel={t("May be down")} choices={choices} />
+      {lab && <Line place="cable" text={cableCommand.value.replaceAll("\n", "; ")} />}
+    </>
+  );
 }
 
 /** It stops at the current size, so that it doesn't answer a lesson's question. */
