@@ -1,18 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { CODE_SIZES, boardLayout, boardSize, fitCode } from "../../static/js/classroom/model/board-layout.ts";
-import { fileRows, statusTokens, terminalRows, yamlTokens } from "../../static/js/classroom/model/code-rows.ts";
-import { screenOf } from "../../static/js/classroom/model/screen.ts";
-import { QuestionFocus } from "../../static/js/classroom/model/question-focus.ts";
+import { fileRows, fitCode, statusTokens, terminalRows, yamlTokens } from "../../static/js/classroom/model/code-rows.ts";
+import { isShowingLab, screenOf } from "../../static/js/classroom/model/screen.ts";
 import { CueOutput } from "../../static/js/classroom/cue-output.ts";
 
 const { Task } = await import("../../static/js/classroom/parts/board-text.tsx");
 const { Poster } = await import("../../static/js/classroom/parts/poster.tsx");
 const { ClassProgress } = await import("../../static/js/classroom/parts/progress.tsx");
 const { newGoal } = await import("../../static/js/workspace/checks/picks.ts");
-const { summarize } = await import("../../static/js/classroom/model/object-summary.ts");
-const { placeLabel, standIns } = await import("../../static/js/classroom/model/pointer.ts");
+const { labelOf, placeLabel, standIns } = await import("../../static/js/classroom/model/pointer.ts");
 
 const WIDE_PODS = `NAME                    READY   STATUS    RESTARTS      AGE   IP           NODE       NOMINATED NODE   READINESS GATES
 cart-6b7f9c5d84-x2k9p   1/1     Running   0             12m   10.244.1.4   worker-1   <none>           <none>
@@ -35,8 +32,8 @@ test("the cue decides until the instructor chooses something else", () => {
   const cued = screenOf(state, MIRROR, null);
   const led = screenOf(state, { ...MIRROR, view: "apps", highlight, panel: "browser", browser: { url: "http://shop.local/", n: 1 } }, null);
 
-  assert.deepEqual([cued.picture.figures, cued.highlight.key, cued.panel.name], [["deployment cart"], "cp-1", "cart.yaml"]);
-  assert.deepEqual([led.picture.view, led.picture.figures, led.highlight, led.panel.kind], ["apps", [], highlight, "browser"]);
+  assert.deepEqual([cued.picture.figures, cued.highlight.key, cued.document.name], [["deployment cart"], "cp-1", "cart.yaml"]);
+  assert.deepEqual([led.picture.view, led.picture.figures, led.highlight, led.document.kind], ["apps", [], highlight, "browser"]);
 });
 
 test("Why? is about the selection or a story entry, and waits while the class votes", () => {
@@ -46,11 +43,37 @@ test("Why? is about the selection or a story entry, and waits while the class vo
   assert.deepEqual([subject("selection"), subject("7"), subject("7", { stage: "asking" })], [selection, { entry: 7 }, null]);
 });
 
-test("a cue's file stays on the screen while it's applied, and gives way to any other command", () => {
-  const after = (line) => screenOf(stateWith({ display: FILE }), { ...MIRROR, panel: "terminal", terminal: [command(line, "configured\n")] }, null).panel;
+test("a cue's file or page stays on the screen beside its commands' output", () => {
+  const mirror = { ...MIRROR, panel: "terminal", terminal: [command("kubectl apply -f cart.yaml", "configured")] };
+  const screens = [{ display: FILE }, { url: "http://shop.local/cart" }].map((cue) => screenOf(stateWith(cue), mirror, null));
 
-  assert.deepEqual(after("kubectl apply -f cart.yaml"), { kind: "file", ...FILE, status: "configured", failed: false });
-  assert.equal(after("kubectl get pods").kind, "terminal");
+  assert.deepEqual(screens.map(({ document }) => document.name ?? document.url), ["cart.yaml", "http://shop.local/cart"]);
+  for (const screen of screens) assert.deepEqual(screen.terminal.commands, mirror.terminal);
+});
+
+test("an open terminal takes no room until something is typed", () => {
+  const shown = (typing) => screenOf(stateWith({}), { ...MIRROR, panel: "terminal", typing }, null).terminal?.typing;
+
+  assert.deepEqual(["", "k"].map(shown), [undefined, "k"]);
+});
+
+test("the picture keeps its own sentence to itself while the class votes or has other text to read", () => {
+  const show = { en: [[["text", "Pods come and go."]]] };
+  const asked = (stage) => screenOf({ ...stateWith({}), question: { stage } }, MIRROR, null).hasHeadline;
+
+  assert.deepEqual(["asking", "closed", "talking", "shown", "decided"].map(asked), [true, true, true, false, false]);
+  assert.deepEqual([{ show }, {}].map((cue) => screenOf(stateWith(cue), MIRROR, null).hasHeadline), [true, false]);
+});
+
+test("a cue's text gives way to another close-up than the cue's own", () => {
+  const state = stateWith({ show: { en: [[["text", "A pod has one address."]]] }, close_up: { kind: "Pod", key: "pay" } });
+  const topicWith = ([kind, key]) => screenOf(state, { ...MIRROR, close_up: { kind, key } }, null).topic;
+
+  assert.deepEqual([["Pod", "pay"], ["", ""], ["Service", "pay"]].map(topicWith), ["text", "text", "lab"]);
+});
+
+test("going back to the shop isn't showing the class something", () => {
+  assert.deepEqual(["Pod", ""].map((kind) => isShowingLab({ ...MIRROR, close_up: { kind, key: "" } })), [true, false]);
 });
 
 test("a cue's command is asked once for each lab, and not at all if the mirror has its output", async () => {
@@ -110,23 +133,42 @@ test("a table that's too wide loses its empty columns, keeps the node, and says 
     "cart-6b7f9c5d84-x2k9p  1/1    Running  0            12m  10.244.1.4  worker-1",
     "pay-5d8c7b6f49-m4q7z   1/1    Running  2 (40s ago)  12m  10.244.3.2  worker-3",
     "Not shown: NOMINATED NODE, READINESS GATES",
-    "$ ",
   ]);
 });
 
+const AUTOSCALERS = `NAME   REFERENCE         TARGETS                         MINPODS   MAXPODS   REPLICAS   AGE
+cart   Deployment/cart   cpu: 12%/70%, memory: 75%/60%   4         10        8          2m
+`;
+
+test("an autoscaler's table keeps all of its columns on any projector, and its replicas in less room", () => {
+  const panel = terminal([command("kubectl get hpa", AUTOSCALERS)]);
+  const headings = (fit) => texts(fit)[1].split(/ +/);
+
+  for (const width of [1_440, 1_920]) assert.equal(headings(fitCode(panel, { width, height: 400 })).length, 7);
+  assert.deepEqual(headings(terminalRows(panel, { columns: 50, rows: 9 })), ["NAME", "TARGETS", "REPLICAS"]);
+});
+
+test("each of two tables in one output keeps its values under its headings", () => {
+  const output = `NAME                    CPU(cores)   MEMORY(bytes)\ncart-6b7f9c5d84-x2k9p   120m         96Mi\n${AUTOSCALERS}`;
+
+  const rows = texts(terminalRows(terminal([command("top; get", output)]), { columns: 70, rows: 9 }));
+
+  assert.equal(rows[2].indexOf("96Mi"), rows[1].indexOf("MEMORY"));
+  assert.equal(rows[4].indexOf("8"), rows[3].indexOf("REPLICAS"));
+});
+
 test("long output keeps its start and its end, or else its marked line", () => {
-  const shown = (mark) => texts(terminalRows(terminal([command("describe", numbered(60))], { mark, typing: null }), { columns: 40, rows: 7 }));
+  const shown = (mark) => texts(terminalRows(terminal([command("describe", numbered(60))], { mark }), { columns: 40, rows: 7 }));
 
   assert.deepEqual(shown(""), ["$ describe", "line 1", "line 2", "⋯ 55 lines not shown", "line 58", "line 59", "line 60"]);
   assert.ok(shown("line 30").includes("line 30"));
 });
 
-test("earlier commands fill the rows that are left, and what's being typed comes last", () => {
-  const panel = terminal([command("one", numbered(9)), command("two", "ok"), command("three", "ok")], { typing: "kubectl g" });
+test("a terminal has only the rows that it needs, and what's being typed comes last", () => {
+  const rowsOf = (commands, typing) => fitCode(terminal(commands, { typing }), { width: 1_920, height: 600 }).rows.map(({ text, isOld }) => [text, Boolean(isOld)]);
 
-  const { rows } = terminalRows(panel, { columns: 40, rows: 6 });
-
-  assert.deepEqual(rows.map(({ text, isOld }) => [text, Boolean(isOld)]), [["$ two", true], ["ok", true], ["$ three", false], ["ok", false], ["$ kubectl g", false]]);
+  assert.deepEqual(rowsOf([command("one")], ""), [["$ one", false]]);
+  assert.deepEqual(rowsOf([command("one", "ok"), command("two"), command("three", "ok")], "kubectl g"), [["$ two", true], ["$ three", false], ["ok", false], ["$ kubectl g", false]]);
 });
 
 test("a table never wraps, and keeps each pod's status and node longest", () => {
@@ -158,7 +200,7 @@ test("a pod's description gives up its IDs and volumes before its variables", ()
   const variable = "      BANNER:  <set to the key 'BANNER' of config map 'sale'>";
   const output = `Name:  mail\nContainers:\n  mail:\n    Container ID:  ${"f".repeat(76)}\n    Environment:\n${variable}\nVolumes:\n${numbered(30, "  volume")}\nEvents:  <none>`;
 
-  const rows = texts(terminalRows(terminal([command("describe", output)], { typing: null }), { columns: 70, rows: 10 }));
+  const rows = texts(terminalRows(terminal([command("describe", output)]), { columns: 70, rows: 10 }));
 
   assert.deepEqual(rows.slice(1), ["Name:  mail", "Containers:", "  mail:", "    Environment:", variable, "Events:  <none>", "Some fields not shown"]);
 });
@@ -166,7 +208,7 @@ test("a pod's description gives up its IDs and volumes before its variables", ()
 test("a pod's description gives up its mounts first", () => {
   const output = `Name:  mail\nPriority:  0\nContainers:\n  mail:\n    Mounts:\n${numbered(9, "      /mount")}\nEvents:  <none>`;
 
-  const rows = texts(terminalRows(terminal([command("describe", output)], { typing: null }), { columns: 70, rows: 10 }));
+  const rows = texts(terminalRows(terminal([command("describe", output)]), { columns: 70, rows: 10 }));
 
   assert.deepEqual(rows.slice(1), ["Name:  mail", "Priority:  0", "Containers:", "  mail:", "Events:  <none>", "Some fields not shown"]);
 });
@@ -192,7 +234,7 @@ test("a node's description keeps its taints, conditions and requests", () => {
 test("every row of a Warning event is colored", () => {
   const output = "  Normal   Pulling  5s  kubelet  Pulling\n  Warning  Failed   4s  kubelet  Failed to pull the image";
 
-  const { rows } = terminalRows(terminal([command("describe", output)], { typing: null }), { columns: 44, rows: 10 });
+  const { rows } = terminalRows(terminal([command("describe", output)]), { columns: 44, rows: 10 });
 
   assert.deepEqual(rows.slice(1).map((row) => statusTokens(row)[0][0]), ["", "warning", "warning"]);
 });
@@ -214,15 +256,6 @@ test("a description of several pods shows one of them, with its containers' stat
   assert.doesNotMatch(shown, /healthy|Running|Started/);
 });
 
-test("after a short command, an earlier table stays as it was or goes entirely", () => {
-  const [table, short] = [command("get", WIDE_PODS), command("delete", "ok")];
-  const before = fitCode(terminal([table], { typing: null }), { width: 1_180, height: 996 });
-  const after = (height) => texts(fitCode(terminal([table, short], { typing: null }), { width: 1_180, height }, before.size));
-
-  assert.deepEqual(after(996), [...texts(before), "$ delete", "ok"]);
-  assert.deepEqual(after(230), ["$ delete", "ok"]);
-});
-
 test("event messages stay whole, in their column or on the next row", () => {
   const message = 'Back-off pulling image "shop.lcoal/web:1.5"';
   const described = command("kubectl describe pod web-75f96fc4fc-md4v8 | tail -n 3", `  Normal   BackOff  4m30s (x7 over 14m)  kubelet  ${message}\n`.repeat(3));
@@ -235,7 +268,7 @@ test("event messages stay whole, in their column or on the next row", () => {
 test("a list of events that the mirror shortened is still a table, and shows the latest ones", () => {
   const output = `REASON   MESSAGE\n${numbered(20, "Pulled   image")}\n… (some lines are not shown) …\nFailed   the latest`;
 
-  const rows = texts(terminalRows(terminal([command("get", output)], { typing: null }), { columns: 45, rows: 9 }));
+  const rows = texts(terminalRows(terminal([command("get", output)]), { columns: 45, rows: 9 }));
 
   assert.deepEqual([rows[1], rows.at(-1)], ["REASON  MESSAGE", "Failed  the latest"]);
 });
@@ -268,41 +301,6 @@ test("a wrapped line of YAML keeps its colors and stays indented", () => {
   ]);
 });
 
-const [HD, XGA] = [{ width: 1_920, height: 1_080 }, { width: 1_024, height: 768 }].map(boardSize);
-const layoutOf = (board, content) => boardLayout(board, { words: "", panel: null, hasSelection: false, picture: "nodes", ...content });
-
-test("text keeps its share of the height on a 4:3 projector, which stacks what a wide one puts side by side", () => {
-  const panel = terminal([command("kubectl", numbered(8, "x".repeat(60)))]);
-
-  assert.deepEqual([XGA.width, XGA.height], [1_440, 1_080]);
-  assert.deepEqual([HD, XGA].map((board) => layoutOf(board, { panel }).arrangement), ["beside", "below"]);
-  assert.deepEqual([HD, XGA].map((board) => layoutOf(board, { words: "text" }).arrangement), ["beside", "banner"]);
-});
-
-test("short output takes a strip, and longer output a column that stays put and leaves the picture most of the screen", () => {
-  const after = (outputs, words = "") => {
-    const { arrangement, side, bottom } = layoutOf(HD, { words, panel: terminal(outputs.map((output) => command("kubectl", output))) });
-    return arrangement === "below" ? ["strip", bottom] : ["column", side];
-  };
-
-  for (const words of ["", "result"]) assert.deepEqual(after(["ok", "done"], words), ["strip", 190]);
-  for (const outputs of [[WIDE_PODS + WIDE_PODS], [numbered(25, "x".repeat(110))], [numbered(25), "ok"]]) {
-    for (const words of ["", "question", "result"]) assert.deepEqual(after(outputs, words), ["column", 800]);
-  }
-});
-
-test("a revealed question stays large until the lab runs or a panel is used, and again when it's decided", () => {
-  const [before, after] = [terminal([]), terminal([command("power-off worker-3")])];
-  const replay = (...moments) => {
-    const focus = new QuestionFocus();
-    return moments.map(([stage, panel, isRunning]) => focus.hasMovedOn({ text: "When?", stage }, panel, isRunning));
-  };
-
-  assert.deepEqual(replay(["asking", before], ["asking", after], ["shown", after], ["shown", after]), [false, false, false, false]);
-  assert.deepEqual(replay(["shown", before], ["shown", after], ["decided", after]), [false, true, false]);
-  assert.deepEqual(replay(["shown", null, false], ["shown", null, true], ["shown", null, false]), [false, true, true]);
-});
-
 test("a pod's label starts after its node's name", () => {
   const name = { x: 380, y: 200, width: 200, height: 70 };
 
@@ -311,32 +309,15 @@ test("a pod's label starts after its node's name", () => {
   assert.ok(along === 0 && x > 560 && x < 660);
 });
 
-test("on a 4:3 projector, a figure gets most of the width beside a question, a short command or a narrow file", () => {
-  const panel = terminal([command("kubectl scale deployment web --replicas=0", "deployment.apps/web scaled")]);
-
-  for (const content of [{ words: "question" }, { words: "question", panel }, { panel }, { words: "text", panel: { kind: "file", ...FILE } }]) {
-    const { side, bottom } = layoutOf(XGA, { ...content, picture: "figures" });
-    assert.ok(side < 640 && bottom < 200, JSON.stringify(content));
-  }
-});
-
-test("a figure keeps its height beside wide output", () => {
-  const content = { words: "text", panel: terminal([command("kubectl", numbered(8, "x".repeat(80)))]) };
-
-  assert.deepEqual(["nodes", "figures"].map((picture) => layoutOf(XGA, { ...content, picture }).arrangement), ["below", "beside"]);
-  assert.equal(layoutOf(HD, { panel: terminal([command("kubectl", numbered(5, "word ".repeat(12)))]), picture: "figures" }).side, 860);
-});
-
 test("short output is large, long output stops shrinking at the minimum, and typing changes neither", () => {
   const sizeOf = (output, typing) => fitCode(terminal([command("kubectl", output)], { typing }), { width: 1_180, height: 996 }).size;
 
-  assert.deepEqual([sizeOf("ok", ""), sizeOf(numbered(300), "")], [CODE_SIZES[1], 24]);
-  assert.equal(sizeOf(numbered(17), "x".repeat(200)), sizeOf(numbered(17), ""));
+  assert.deepEqual([sizeOf("ok", ""), sizeOf(numbered(300), "")], [32, 24]);
+  assert.equal(sizeOf(numbered(7), "x".repeat(200)), sizeOf(numbered(7), ""));
 });
 
 const POD = {
   ns: "default", node: "worker-2", owner: "ReplicaSet/web-5d", workload: "default/Deployment/web", services: [],
-  deleting: null, ready: false, state: "bad", status: "ImagePullBackOff", image: "shop.io/web:2.O", ip: "", restarts: 0,
 };
 
 test("an object that isn't drawn is pointed at through its owners or its pods", () => {
@@ -348,14 +329,9 @@ test("an object that isn't drawn is pointed at through its owners or its pods", 
   assert.deepEqual(keys("Deployment", "other/web"), ["Deployment other/web"]);
 });
 
-test("a card says what's wrong, but not why while that would give an answer away", () => {
-  const target = { kind: "Pod", key: "default/web-5d-abcde" };
-  const store = storeOf({ pod: { [target.key]: POD }, problem: { p: { object: { kind: "Pod", key: "default/another" }, at: "workload", app: POD.workload, level: "bad", reason: { key: "cause" }, symptom: { key: "symptom" } } } });
+test("a label names a thing without its namespace, and tells a node's role", () => {
+  const store = storeOf({ member: { "cp-1": {} } });
+  const said = ([kind, key]) => Object.values(labelOf(store, { kind, key })).join(" ");
 
-  const card = summarize(store, target, true);
-
-  assert.deepEqual([card.name, card.status, card.facts], ["web-5d-abcde", "Failing · ImagePullBackOff", [["Node", "worker-2"], ["Image", "web:2.O"]]]);
-  assert.deepEqual([card.problem, summarize(store, target, false).problem], ["cause", "symptom"]);
-  assert.equal(summarize(store, { kind: "Pod", key: "default/gone" }, true), null);
-  assert.equal(summarize(store, { kind: "NewApp", key: "form" }, true), null);
+  assert.deepEqual([["Service", "default/web"], ["Node", "cp-1"], ["Node", "worker-1"]].map(said), ["Service web", "Control plane cp-1", "Worker node worker-1"]);
 });

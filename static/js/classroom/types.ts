@@ -251,17 +251,10 @@ export interface Mirror {
   past_by: string;
 }
 
-/** `typing` is null if there's no prompt. */
-export type TerminalPanel = {
-  kind: "terminal";
-  commands: Command[];
-  typing: string | null;
-  prompt?: string;
-  mark: string;
-};
+export type TerminalPanel = { kind: "terminal"; commands: Command[]; typing: string; prompt?: string; mark: string };
 export type FilePanel = { kind: "file"; name: string; text: string; lines: number[]; status: string; failed: boolean };
 export type CodePanel = TerminalPanel | FilePanel;
-export type Panel = CodePanel | { kind: "browser"; url: string; n: number };
+export type DocumentPanel = FilePanel | { kind: "browser"; url: string; n: number };
 
 /** What the server writes into a class's page. */
 export interface ClassData<State = ClassState> {

@@ -3,18 +3,19 @@
 // Long lines wrap. A table that's too wide loses its least useful columns instead, and only a long last column, such as a
 // message, wraps. Text that's too long keeps its marked lines, or else its start and end. A note row says what was left out.
 
+import type { Size } from "../../views/stage/arrangement.ts";
 import { many, t } from "../../words.js";
 import { STATUS_TONES } from "../../workspace/terminal/statuses.ts";
-import type { Command, FilePanel, TerminalPanel } from "../types.ts";
+import type { CodePanel, Command, FilePanel, TerminalPanel } from "../types.ts";
 import { isMirrorGap, keyLines, oneObject, withoutMinorFields } from "./described.ts";
 
 /** Hangul, CJK and emoji take two cells. */
 const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uff00-\uff60\u{1f300}-\u{1faff}]/u;
 const TABLE_HEADER = /^[A-Z][A-Z\d()%/ -]* {2,}[A-Z][A-Z\d()%/ -]*$/;
-const KEPT_COLUMNS = ["NAME", "READY", "STATUS"];
+const KEPT_COLUMNS = ["NAME", "READY", "STATUS", "TARGETS", "REPLICAS"];
 const SPARE_COLUMNS = ["AGE", "CREATED", "COMMAND", "LAST SEEN"];
 /** These go only if the table is still too wide without its spare and uniform columns. */
-const MINOR_COLUMNS = ["RESTARTS", "CONTAINER ID", "CLUSTER-IP", "IP", "TYPE"];
+const MINOR_COLUMNS = ["RESTARTS", "CONTAINER ID", "CLUSTER-IP", "IP", "TYPE", "REFERENCE"];
 /** A last column that's wider than this can wrap. It stays under its heading if it has this much room there. */
 const MESSAGE_WIDTH = 32;
 /** What comes before the message in an event of `kubectl describe`: the type, reason, age and source. */
@@ -22,12 +23,19 @@ const EVENT_START = /^ *(?:Normal|Warning) {2,}(?:\S+(?: \S+)* {2,}){3}/;
 const WARNING_EVENT = /^ *Warning {2}/;
 /** The ReplicaSet's hash in a pod's name. */
 const POD_HASH = /(?<=-)[b-df-hj-np-tv-z\d]{8,10}(?=-[a-z\d]{5}$)/;
-/** A command that takes more rows than this doesn't share the screen with another one that does. */
-const SHORT_ROWS = 4;
+/** Where rows are scarce, earlier commands only stay while the whole terminal is this short. */
+const HISTORY_ROWS = 4;
 const COLUMN_GAP = 2;
 const HANGING_INDENT = "    ";
 /** The cells that a file's line numbers take. */
 export const GUTTER = 4;
+/** A projector's font sizes. Text that doesn't fit at the last one is cut instead. */
+const FONT_SIZES_PX = [32, 28, 24];
+/** Longer output gets the smallest font, because each row takes room from the picture. */
+const LARGE_ROWS_MAX = 8;
+/** A character's size in em, and the space around a projector's rows in pixels. These match panel.module.css. */
+export const CELL = { width: 0.6, height: 1.34 };
+const PADDING = { x: 80, y: 20 };
 
 export interface Row {
   kind: "command" | "output" | "error" | "typing" | "code" | "note";
@@ -132,11 +140,7 @@ function narrowTable(table: Column[], columns: number) {
   if (isTooWide(message) && table[0][0] === "NAME")
     table[0].forEach((name, i, names) => (names[i] = name.replace(POD_HASH, "…")));
   dropUntilItFits(
-    [
-      ...named(MINOR_COLUMNS),
-      ...oneByOne(([heading]) => !KEPT_COLUMNS.includes(heading)),
-      ...named(["READY", "STATUS"]),
-    ],
+    [...named(MINOR_COLUMNS), ...oneByOne(([heading]) => !KEPT_COLUMNS.includes(heading)), ...named(KEPT_COLUMNS)],
     message,
   );
   const widths = kept.map((column) => widthOf(column) + COLUMN_GAP);
@@ -155,6 +159,24 @@ function narrowTable(table: Column[], columns: number) {
 /** A line that has to wrap can't stay aligned with its neighbors, so its padding is of no use. */
 const squeeze = (line: string, columns: number) =>
   line.length > columns ? line.replace(/(?<=\S) {3,}|^ {16,}/g, "  ") : line;
+
+/** Lay out output as lines. Each table in it is narrowed by itself, unless the screen scrolls. */
+function layOut(printed: string[], { columns, rows }: Grid) {
+  const starts = [...printed.keys()].filter(
+    (i) => !i || TABLE_HEADER.test(printed[i]) || !printed[i] || !printed[i - 1],
+  );
+  return starts.map((start, i) => {
+    const section = printed.slice(start, starts[i + 1]);
+    const gap = section.findIndex(isMirrorGap);
+    const table = parseTable(section.filter((_, j) => j !== gap));
+    const width = table && rows === Infinity ? Infinity : columns;
+    const { lines, dropped, messageStart } = table
+      ? narrowTable(table, width)
+      : { lines: section.map((text) => squeeze(text, columns)), dropped: [], messageStart: null };
+    if (table && gap >= 0) lines.splice(gap, 0, section[gap]);
+    return { start, table, dropped, lines: lines.map((text) => ({ text, width, messageStart })) };
+  });
+}
 
 const gapNote = (n: number): Row => ({
   kind: "note",
@@ -213,43 +235,37 @@ function fitCommand(
   // The start of one object and the end of another would read as one object.
   const object = !staysWhole && oneObject(whole);
   const printed = staysWhole ? whole : withoutMinorFields(object || whole, fits);
-  const gap = printed.findIndex(isMirrorGap);
-  const table = parseTable(printed.filter((_, i) => i !== gap));
-  const outputColumns = table && capacity === Infinity ? Infinity : columns;
-  const {
-    lines: texts,
-    dropped,
-    messageStart,
-  } = table
-    ? narrowTable(table, outputColumns)
-    : { lines: printed.map((text) => squeeze(text, columns)), dropped: [], messageStart: null };
-  if (table && gap >= 0) texts.splice(gap, 0, printed[gap]);
+  const sections = layOut(printed, { columns, rows: capacity });
+  const [texts, dropped] = [sections.flatMap((each) => each.lines), sections.flatMap((each) => each.dropped)];
   const command = promptLines(prompt, line, "command");
   const all = [
     ...command,
-    ...texts.map((text, i): Row => ({
+    ...texts.map(({ text }, i): Row => ({
       kind: failed ? "error" : "output",
       text,
       isWarning: WARNING_EVENT.test(text),
       isMarked: Boolean(mark) && [text, printed[i]].some((each) => each.startsWith(mark)),
     })),
   ];
-  const lines = all.map((row) =>
-    row.kind === "command"
-      ? wrap(row, columns)
-      : wrapMessage(row, messageStart ?? EVENT_START.exec(row.text)?.[0].length, outputColumns),
-  );
+  const lines = all.map((row, i) => {
+    const laidOut = texts[i - command.length];
+    return laidOut
+      ? wrapMessage(row, laidOut.messageStart ?? EVENT_START.exec(row.text)?.[0].length, laidOut.width)
+      : wrap(row, columns);
+  });
+  const headings = [...new Set(dropped.map(([heading]) => heading))];
   const note = [
-    dropped.length > 0 && t("Not shown: {columns}", { columns: dropped.map(([heading]) => heading).join(", ") }),
+    headings.length > 0 && t("Not shown: {columns}", { columns: headings.join(", ") }),
     printed.length < (object || whole).length && t("Some fields not shown"),
     object && t("Other objects not shown"),
   ].flatMap((text) => (text ? wrap({ kind: "note", text }, columns) : []));
   const marked = [...all.keys()].filter((i) => all[i].isMarked);
   // A table starts with its headings. Events and other output, such as `describe` or `logs`, end with the latest news.
   const news = [...keyLines(printed).map((i) => command.length + i), all.length - 1];
+  const table = sections.at(-1)?.table;
   const focus = [
     0,
-    ...(table ? [command.length] : []),
+    ...sections.filter((each) => each.table).map(({ start }) => command.length + start),
     ...(marked.length || (table && table.at(-1)![0] !== "MESSAGE") ? marked : news),
   ];
   const { rows, hidden: folded } = fold(lines, focus, capacity - note.length);
@@ -266,29 +282,21 @@ function fitCommand(
   };
 }
 
-/** Fit a terminal. The latest command and the prompt come first. Earlier commands stay if they fit whole and don't compete with it. */
+/** Fit a terminal. The latest command and what's being typed come first. Earlier commands stay if they fit whole. */
 export function terminalRows(
   { commands, typing, prompt, mark }: TerminalPanel,
   { columns, rows: capacity }: Grid,
 ): Fit {
-  const input =
-    typing === null
-      ? []
-      : promptLines(prompt, typing, "typing")
-          .flatMap((row) => wrap(row, columns - 1))
-          .slice(-Math.ceil(capacity / 2));
+  const input = (typing ? promptLines(prompt, typing, "typing") : [])
+    .flatMap((row) => wrap(row, columns - 1))
+    .slice(-Math.ceil(capacity / 2));
   const latest = commands.length
     ? fitCommand(commands.at(-1)!, mark, { columns, rows: capacity - input.length })
     : { rows: [], loss: 0 };
   const rows = [...latest.rows, ...input];
   for (const command of commands.slice(0, -1).reverse()) {
-    const free = capacity - rows.length;
-    const earlier = fitCommand(command, "", { columns, rows: free });
-    if (
-      earlier.hidden ||
-      (capacity < Infinity && earlier.rows.length > SHORT_ROWS && rows.length - input.length > SHORT_ROWS)
-    )
-      break;
+    const earlier = fitCommand(command, "", { columns, rows: capacity - rows.length });
+    if (earlier.hidden || (capacity < Infinity && earlier.rows.length + rows.length > HISTORY_ROWS)) break;
     rows.unshift(...earlier.rows.map((row) => ({ ...row, isOld: true })));
   }
   return { rows, loss: latest.loss };
@@ -310,6 +318,23 @@ export function fileRows({ text, lines: marked }: FilePanel, { columns, rows: ca
   );
   const { rows, hidden } = fold(lines, marked.length ? marked.map((number) => number - 1) : [0], capacity);
   return { rows, loss: hidden + lines.filter((each) => each.length > 1).length };
+}
+
+/** Return a projector's rows, at the largest font size that shows about as much as the smallest does. `room` is in pixels. */
+export function fitCode(panel: CodePanel, room: Size): Fit & { size: number } {
+  const fit = (shown: CodePanel, size: number) => {
+    const grid = {
+      columns: Math.floor((room.width - PADDING.x) / (size * CELL.width)),
+      rows: Math.floor((room.height - PADDING.y) / (size * CELL.height)),
+    };
+    return shown.kind === "file" ? fileRows(shown, grid) : terminalRows(shown, grid);
+  };
+  // The size doesn't change with each keystroke.
+  const fits = FONT_SIZES_PX.map((size) => fit(panel.kind === "file" ? panel : { ...panel, typing: "" }, size));
+  const index = fits.findIndex(({ loss }) => loss < fits.at(-1)!.loss + 1);
+  const isTall = panel.kind === "terminal" && fits[index].rows.length > LARGE_ROWS_MAX;
+  const size = FONT_SIZES_PX.at(isTall ? -1 : index)!;
+  return { size, ...fit(panel, size) };
 }
 
 /** Split a row of output into [tone, text] pairs. Only statuses and Warning events have a tone, and a field's name isn't one. */

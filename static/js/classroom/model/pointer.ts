@@ -1,8 +1,9 @@
 // What to point at in a picture, and where its label goes. Pure.
 
-import type { Selection, Store } from "../../core/lab.ts";
+import { type Selection, type Store, hasServers } from "../../core/lab.ts";
 import type { PodRow } from "../../core/rows.ts";
 import { splitKey } from "../../state/commands.js";
+import { t } from "../../words.js";
 
 /** These are in em. */
 export const RING_GAP = 0.24;
@@ -38,6 +39,17 @@ export function standIns(store: Store, target: Selection): Selection[][] {
       (each) => each.ns === ns && (each.owner === `${kind}/${name}` || each.workload === `${ns}/${kind}/${name}`),
     ),
   ];
+}
+
+/** Return what a thing's label says. The cluster as a whole has none. */
+export function labelOf(store: Store, { kind, key }: Selection): { label: string; name: string } | null {
+  if (kind === "Cluster") return null;
+  if (kind === "Cable") return { label: t("Network"), name: key.replace("|", " ↔ ") };
+  const machine = hasServers(store) ? t("Server") : store.table("member")[key] ? t("Control plane") : t("Worker node");
+  return {
+    label: { Container: t("Container"), Machine: machine, Node: machine }[kind] ?? kind,
+    name: splitKey(key)[1],
+  };
 }
 
 /** Place a label above a box, or below it if there's no room. It starts after a node's name that it would cover. */

@@ -9,7 +9,7 @@ import type { Topic } from "../model/screen.ts";
 import type { ClassState, Question } from "../types.ts";
 import styles from "./board.module.css";
 import { ClassProgress } from "./progress.tsx";
-import { CueText, QuestionNote, VoteCount } from "./text.tsx";
+import { CueLine, CueText, QuestionNote } from "./text.tsx";
 
 export function BoardText({
   state,
@@ -29,7 +29,8 @@ export function BoardText({
     );
   if (topic === "question") return <Poll state={state} question={state.question!} />;
   if (topic === "task") return <Task state={state} hasProgress={hasProgress} />;
-  return topic === "lab" ? null : <CueText state={state} text={topic === "stop" ? state.stop : state.cue.show} />;
+  if (topic === "stop") return <CueText state={state} text={state.stop} />;
+  return topic === "text" ? <CueLine state={state} /> : null;
 }
 
 export function Task({ state, hasProgress }: { state: ClassState; hasProgress: boolean }): VNode {
@@ -55,12 +56,14 @@ function Poll({ state, question }: { state: ClassState; question: Question }): V
   const hasVotes = isRevealed(question);
   return (
     <>
-      {stage === "talking" && <p class={styles.call}>{t("Talk to your neighbor.")}</p>}
-      {stage === "decided" && took !== null ? (
-        <h2 class="sentence">{t("It took {span}.", { span: lasting(took * 1000) })}</h2>
-      ) : (
-        <CueText state={state} text={question.text} headline="last" />
-      )}
+      <div class={styles.question}>
+        {stage === "talking" && <p class={styles.call}>{t("Talk to your neighbor.")}</p>}
+        {stage === "decided" && took !== null ? (
+          <h2 class="sentence">{t("It took {span}.", { span: lasting(took * 1000) })}</h2>
+        ) : (
+          <CueText state={state} text={question.text} headline="last" />
+        )}
+      </div>
       <ol class={styles.choices} data-poll={stage}>
         {answersOf(question).map(({ letter, text, count, share, result }) => (
           <li class={letter === UNKNOWN ? styles.unknown : undefined} data-result={result}>
@@ -72,11 +75,6 @@ function Poll({ state, question }: { state: ClassState; question: Question }): V
         ))}
       </ol>
       <QuestionNote state={state} />
-      {!hasVotes && stage !== "talking" && (
-        <p class={styles.count} data-vote-count>
-          <VoteCount question={question} />
-        </p>
-      )}
     </>
   );
 }

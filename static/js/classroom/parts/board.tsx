@@ -1,31 +1,34 @@
-// The projector's screen: the cluster, with the class's text and whatever the instructor has open beside it.
-// It has the same size in its own pixels everywhere, and is scaled to fit the projector or the console's preview.
+// The projector's screen. Everything has one place: text in a band on top, the picture below it, a file or page at the
+// picture's right, and the terminal in a strip underneath. Each takes only the room it needs, and the picture gets the rest.
+//
+// Sizes are in the board's own pixels. It's scaled to fit the projector or the console, so text keeps its share of the height.
 
-import type { ComponentChildren, VNode } from "preact";
-import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { ComponentChildren, RefObject, VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { fontLoads } from "../../core/fonts.ts";
-import { isRunning } from "../../core/lab.ts";
 import { useSize } from "../../ui/use-size.ts";
+import type { Size } from "../../views/stage/arrangement.ts";
 import { clock, many, t } from "../../words.js";
-import { type Content, boardLayout, boardSize, hasResultStrip } from "../model/board-layout.ts";
-import { summarize } from "../model/object-summary.ts";
-import { QuestionFocus } from "../model/question-focus.ts";
-import { isChart } from "../model/questions.ts";
-import { showsChartAlone, showsProgress, topicOf } from "../model/screen.ts";
-import { formatCode, withoutScheme } from "../model/text.ts";
+import { isVoting } from "../model/questions.ts";
+import { showsChartAlone, showsProgress } from "../model/screen.ts";
+import { formatCode, localize, withoutScheme } from "../model/text.ts";
 import type { Viewer } from "../viewer.ts";
 import { BoardText } from "./board-text.tsx";
 import styles from "./board.module.css";
-import { ObjectCard } from "./object-card.tsx";
 import { PanelView } from "./panel.tsx";
 import { Picture, TimeTag } from "./picture.tsx";
 import { Poster } from "./poster.tsx";
+import { VoteCount } from "./text.tsx";
 import { useExplanation } from "./why.tsx";
 
+/** A 4:3 screen. A wider or taller one gets more room. */
+const SIZE_MIN = { width: 1_440, height: 1_080 };
+/** The height that a terminal leaves for the picture and the footer. */
+const RESERVED_HEIGHT = 440;
 /** Above this speed, the footer says that time is sped up. */
 const FAST_SPEED = 1.5;
 /** Text shrinks through these font sizes until it fits. */
-const TEXT_SIZES_PX = [44, 40, 36, 33, 30, 28, 26, 24];
+const TEXT_SIZES_PX = [36, 32, 30, 28, 26, 24];
 
 interface Props {
   viewer: Viewer;
@@ -34,73 +37,42 @@ interface Props {
 
 export function Board(props: Props): VNode {
   const frame = useRef<HTMLDivElement>(null);
-  const size = boardSize(useSize(frame));
+  const { width, height } = useSize(frame);
+  const scale = Math.min(width / SIZE_MIN.width, height / SIZE_MIN.height);
   return (
     <div ref={frame} class={styles.frame}>
-      {size.width > 0 && <ScaledBoard {...props} size={size} />}
+      {scale > 0 && <ScaledBoard {...props} width={width / scale} height={height / scale} scale={scale} />}
     </div>
   );
 }
 
-function ScaledBoard({ viewer, join, size }: Props & { size: ReturnType<typeof boardSize> }): VNode {
-  const {
-    store,
-    room: { state, mirror },
-    screen: { overlay, selection, picture },
-  } = viewer;
-  const isChartAlone = showsChartAlone(state, mirror);
-  const panel = isChartAlone ? null : viewer.screen.panel;
-  const focus = useMemo(() => new QuestionFocus(), []);
+function ScaledBoard({ viewer, join, width, height, scale }: Props & Size & { scale: number }): VNode {
+  const { state, mirror } = viewer.room;
+  const band = useRef<HTMLElement>(null);
+  const bandHeight = useSize(band).height;
   const explanation = useExplanation(viewer);
-  const card = !explanation && selection && store && summarize(store, selection, picture.explains);
-  const [topic, hasProgress] = [topicOf(state, overlay), showsProgress(state, mirror)];
-  const subject = picture.figures?.length ? "figures" : picture.view;
-  // A running lab decides a prediction, but diagnoses stay the subject until the instructor opens a panel.
-  const isDeciding = store !== null && isRunning(store) && !(state.question && isChart(state.question));
-  const isBrief =
-    focus.hasMovedOn(state.question, panel, isDeciding) && hasResultStrip(size, subject) && !state.cue.beside;
-
-  function chooseWords(): Content["words"] {
-    if (state.ended || explanation) return "text";
-    // The progress or the chart takes the picture's place, so it needs no column.
-    if (hasProgress || isChartAlone || topic === "lab" || topic === "lobby") return "";
-    return topic !== "question" ? "text" : isBrief ? "result" : "question";
-  }
-
-  const content: Content = { words: chooseWords(), panel, hasSelection: Boolean(card), picture: subject };
-  const layout = useMemo(() => boardLayout(size, content), [JSON.stringify([content, size])]);
-  const style = {
-    width: `${size.width}px`,
-    height: `${size.height}px`,
-    transform: `scale(${size.scale})`,
-    "--side-size": `${layout.side}px`,
-    "--bottom-size": `${layout.bottom}px`,
-    "--text-size": `${layout.text ?? 0}px`,
-  };
+  const { topic, hasHeadline } = viewer.screen;
+  const [hasProgress, isChartAlone] = [showsProgress(state, mirror), showsChartAlone(state, mirror)];
+  const isTextOnly = hasProgress || isChartAlone || state.ended;
+  const { terminal, document } = isChartAlone || state.poster ? { terminal: null, document: null } : viewer.screen;
   return (
     <div
       id="board"
-      class={`${styles.board} ${hasProgress || isChartAlone ? styles.textOnly : ""}`}
-      style={style}
-      data-arrangement={layout.arrangement}
-      data-words={content.words}
-      data-panel={panel?.kind ?? ""}
+      class={`${styles.board} ${isTextOnly ? styles.textOnly : ""}`}
+      style={{ width: `${width}px`, height: `${height}px`, transform: `scale(${scale})` }}
+      data-hides-claim={hasHeadline || Boolean(explanation) || undefined}
     >
-      {state.poster ? (
-        <Poster state={state} join={join} />
-      ) : (
-        <>
-          <Picture class={styles.picture} viewer={viewer} hasCard={layout.hasCard || Boolean(explanation)} />
-          <FittedText room={JSON.stringify([layout, size, content.words, panel?.kind])}>
-            {explanation ?? <BoardText state={state} topic={topic} hasProgress={hasProgress} />}
-          </FittedText>
-          {layout.hasCard && card && (
-            <div class={styles.card}>
-              <ObjectCard {...card} />
-            </div>
-          )}
-          {panel && <PanelView viewer={viewer} panel={panel} />}
-        </>
+      <FittedText section={band} room={[width, height, isTextOnly, document?.kind].join()}>
+        {!state.poster && (explanation ?? <BoardText state={state} topic={topic} hasProgress={hasProgress} />)}
+      </FittedText>
+      {state.poster ? <Poster state={state} join={join} /> : <Picture class={styles.picture} viewer={viewer} />}
+      {document && <PanelView viewer={viewer} panel={document} />}
+      {terminal && (
+        <PanelView
+          viewer={viewer}
+          panel={terminal}
+          maxHeight={height - RESERVED_HEIGHT - (isTextOnly ? 0 : bandHeight)}
+        />
       )}
       <Footer viewer={viewer} join={join} />
     </div>
@@ -108,8 +80,15 @@ function ScaledBoard({ viewer, join, size }: Props & { size: ReturnType<typeof b
 }
 
 /** Uses the largest font size that fits. `room` changes whenever the space for it does. */
-function FittedText({ room, children }: { room: string; children: ComponentChildren }): VNode {
-  const section = useRef<HTMLElement>(null);
+function FittedText({
+  section,
+  room,
+  children,
+}: {
+  section: RefObject<HTMLElement | null>;
+  room: string;
+  children: ComponentChildren;
+}): VNode {
   const fitted = useRef("");
   const fonts = fontLoads.value;
   useLayoutEffect(() => {
@@ -119,10 +98,10 @@ function FittedText({ room, children }: { room: string; children: ComponentChild
     fitted.current = situation;
     text.style.maxHeight = "";
     for (const size of TEXT_SIZES_PX) {
-      text.style.setProperty("--size", `${size}px`);
+      text.style.fontSize = `${size}px`;
       if (text.scrollHeight <= text.clientHeight) return;
     }
-    // A panel can leave lines out, and text can't.
+    // The picture can shrink further, and text can't.
     text.style.maxHeight = "none";
   });
   return (
@@ -132,7 +111,7 @@ function FittedText({ room, children }: { room: string; children: ComponentChild
   );
 }
 
-/** The join code for latecomers, and what the lab is doing. */
+/** The join code for latecomers, the scene, and what the lab is doing. */
 function Footer({
   viewer: {
     store,
@@ -159,8 +138,14 @@ function Footer({
           {t("Fast-forwarding")} {time}
         </>
       );
+    if (isVoting(state.question))
+      return (
+        <span data-vote-count>
+          {state.question!.stage === "asking" && `${t("Answer on your own screen")} · `}
+          <VoteCount question={state.question!} />
+        </span>
+      );
     if (state.lead) return t("{name} is controlling the shared lab", state.lead);
-    if (state.question?.stage === "asking") return t("Answer on your own screen");
     // Students' labs keep running, whatever the shared lab's clock does.
     if (state.mode === "own" && students) return students;
     return (
@@ -191,6 +176,7 @@ function Footer({
           </p>
         )
       )}
+      <p class={styles.scene}>{!state.poster && !state.ended && localize(state.cue.scene)}</p>
       <p class={styles.status}>{status()}</p>
     </footer>
   );

@@ -31,10 +31,9 @@ interface Props {
   lab: Lab | { store: Store } | null;
   screen: Screen;
   isProjected: boolean;
-  hasCard?: boolean;
 }
 
-export function Diagram({ lab, screen, isProjected, hasCard = false }: Props): VNode {
+export function Diagram({ lab, screen, isProjected }: Props): VNode {
   const place = useRef<HTMLDivElement>(null);
   const parts = useSignal<{ views: ViewPicker; finder: TargetFinder } | null>(null);
   const targets = useSignal<Targets | null>(null);
@@ -81,6 +80,7 @@ export function Diagram({ lab, screen, isProjected, hasCard = false }: Props): V
         isRunning: isMoving,
         pointedAt,
         hidesForecasts,
+        hasCaption: !screen.hasHeadline,
         ...(picture.isWholeLab && { setup: WHOLE_LAB }),
       },
     );
@@ -91,7 +91,7 @@ export function Diagram({ lab, screen, isProjected, hasCard = false }: Props): V
   return (
     <>
       <div ref={place} class={styles.layer} data-loading={t("Loading…")} onScrollCapture={measure.current} />
-      {store && <Pointer store={store} screen={screen} targets={targets} hasCard={hasCard} />}
+      {store && <Pointer store={store} screen={screen} targets={targets} />}
     </>
   );
 }

@@ -1,13 +1,21 @@
-// The terminal, file or web page that a class sees beside the picture. A projector fits the text to its room, and other screens scroll.
+// The terminal, file or web page that a class sees with the picture. A projector fits the text to its room, and other screens scroll.
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { CATALOG } from "../../views/figures/catalog.ts";
 import { Figures } from "../../views/figures/figures.tsx";
 import { t } from "../../words.js";
-import { CELL, fitCode } from "../model/board-layout.ts";
-import { GUTTER, type Row, fileRows, statusTokens, terminalRows, yamlTokens } from "../model/code-rows.ts";
-import type { CodePanel, Panel } from "../types.ts";
+import {
+  CELL,
+  GUTTER,
+  type Row,
+  fileRows,
+  fitCode,
+  statusTokens,
+  terminalRows,
+  yamlTokens,
+} from "../model/code-rows.ts";
+import type { CodePanel, DocumentPanel } from "../types.ts";
 import type { Viewer } from "../viewer.ts";
 import styles from "./panel.module.css";
 import { useSize } from "../../ui/use-size.ts";
@@ -15,7 +23,14 @@ import { useSize } from "../../ui/use-size.ts";
 /** The padding and the scroll bar of a panel that scrolls. */
 const SIDES_PX = 30;
 
-export function PanelView({ viewer, panel }: { viewer: Viewer; panel: Panel }): VNode {
+interface Props {
+  viewer: Viewer;
+  panel: CodePanel | DocumentPanel;
+  /** A projected terminal is as tall as its rows, up to this. A file fills its place. */
+  maxHeight?: number;
+}
+
+export function PanelView({ viewer, panel, maxHeight }: Props): VNode {
   const { isProjected } = viewer;
   return (
     <div
@@ -27,7 +42,7 @@ export function PanelView({ viewer, panel }: { viewer: Viewer; panel: Panel }): 
       {panel.kind === "browser" ? (
         <WebPage viewer={viewer} {...panel} />
       ) : isProjected ? (
-        <FittedCode panel={panel} />
+        <FittedCode panel={panel} maxHeight={maxHeight} />
       ) : (
         <ScrollingCode panel={panel} />
       )}
@@ -62,23 +77,14 @@ function WebPage({
   );
 }
 
-function FittedCode({ panel }: { panel: CodePanel }): VNode {
+function FittedCode({ panel, maxHeight }: { panel: CodePanel; maxHeight?: number }): VNode {
   const pre = useRef<HTMLPreElement>(null);
   const box = useSize(pre);
-  const terminal = useRef({ width: 0, size: 0 });
-  const fit = useMemo(() => {
-    if (!box.width) return null;
-    const { rows, size } = fitCode(
-      panel,
-      box,
-      terminal.current.width === box.width ? terminal.current.size : undefined,
-    );
-    if (panel.kind === "terminal") terminal.current = { width: box.width, size };
-    return { rows: rows.map(drawRow), fontSize: `${size}px` };
-  }, [JSON.stringify(panel), box]);
+  const room = { width: box.width, height: maxHeight ?? box.height };
+  const fit = useMemo(() => (room.width ? fitCode(panel, room) : null), [JSON.stringify([panel, room])]);
   return (
-    <pre ref={pre} style={{ fontSize: fit?.fontSize }}>
-      {fit?.rows}
+    <pre ref={pre} style={{ fontSize: fit ? `${fit.size}px` : undefined }}>
+      {fit?.rows.map(drawRow)}
     </pre>
   );
 }

@@ -14,15 +14,7 @@ import { StudentTest } from "./student-test.tsx";
 
 const PAST_RETRY_MS = 3_000;
 
-export function Picture({
-  viewer,
-  hasCard,
-  class: className,
-}: {
-  viewer: Viewer;
-  hasCard: boolean;
-  class: string;
-}): VNode {
+export function Picture({ viewer, class: className }: { viewer: Viewer; class: string }): VNode {
   const {
     lab,
     store,
@@ -62,7 +54,7 @@ export function Picture({
           <OverlayView viewer={viewer} overlay={overlay} />
         </div>
       ) : (
-        <Diagram lab={lab} screen={screen} isProjected={isProjected} hasCard={hasCard} />
+        <Diagram lab={lab} screen={screen} isProjected={isProjected} />
       )}
     </section>
   );

@@ -4,8 +4,7 @@ import type { ReadonlySignal } from "@preact/signals";
 import type { VNode } from "preact";
 import type { Store } from "../../core/lab.ts";
 import { many } from "../../words.js";
-import { summarize } from "../model/object-summary.ts";
-import { type Box, placeLabel } from "../model/pointer.ts";
+import { type Box, labelOf, placeLabel } from "../model/pointer.ts";
 import type { Screen } from "../model/screen.ts";
 import type { Targets } from "./pointer-targets.ts";
 import styles from "./pointer.module.css";
@@ -16,20 +15,13 @@ interface Props {
   store: Store;
   screen: Screen;
   targets: ReadonlySignal<Targets | null>;
-  /** Whether the selection is already named elsewhere on the screen. */
-  hasCard: boolean;
 }
 
-export function Pointer({
-  store,
-  screen: { selection, highlight, picture },
-  targets: { value: targets },
-  hasCard,
-}: Props): VNode | null {
+export function Pointer({ store, screen: { selection, highlight }, targets: { value: targets } }: Props): VNode | null {
   if (!targets) return null;
   const { selected, highlighted, hiddenApps } = targets;
-  const named = highlight ?? (hasCard ? null : selection);
-  const about = named && summarize(store, named, picture.explains);
+  const named = highlight ?? selection;
+  const about = named && labelOf(store, named);
   const anchor = (highlight ? highlighted : selected).toSorted((a, b) => a.y - b.y || a.x - b.x).at(0);
   const label = anchor && placeLabel(anchor, targets, targets.nodeNames);
   const rings = (boxes: Box[]) => boxes.map((box) => <rect {...box} rx={targets.em * 0.7} />);
@@ -68,7 +60,6 @@ export function Pointer({
         >
           <span>
             <small>{about.label}</small> {about.name}
-            {about.tone === "bad" && about.status && ` · ${about.status}`}
           </span>
         </p>
       )}
@@ -76,7 +67,6 @@ export function Pointer({
         <p data-announce class={styles.caption}>
           <span>
             <small>{about.label}</small> {about.name}
-            {about.status && <small> · {about.status}</small>}
           </span>
         </p>
       )}

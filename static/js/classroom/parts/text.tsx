@@ -1,8 +1,10 @@
 // The pieces of text that all of a class's screens share.
 
 import type { ComponentChildren, VNode } from "preact";
+import { Owner } from "../../ui/owner.tsx";
 import { number, t } from "../../words.js";
 import { paragraphs, pressed } from "../../workspace/text/prose.tsx";
+import { plainText } from "../../workspace/text/sentences.ts";
 import { localize } from "../model/text.ts";
 import type { ClassState, Localized, Question } from "../types.ts";
 
@@ -17,6 +19,12 @@ export function CueText({
   headline?: "last";
 }): ComponentChildren {
   return text && paragraphs(localize(text) ?? [], { values: state.values, step: state.cue.step }, headline);
+}
+
+/** A cue's own text, which the shop's owner may be saying. */
+export function CueLine({ state }: { state: ClassState }): ComponentChildren {
+  const { show, is_owner: isOwner } = state.cue;
+  return isOwner ? <Owner line={localize(show)!.map(plainText).join(" ")} /> : <CueText state={state} text={show} />;
 }
 
 /** What a cue shows in addition to its question. */

@@ -3,12 +3,10 @@
 import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import { summarize } from "../../classroom/model/object-summary.ts";
 import { isChart } from "../../classroom/model/questions.ts";
-import { topicOf } from "../../classroom/model/screen.ts";
+import { localize } from "../../classroom/model/text.ts";
 import { Hand } from "../../classroom/parts/hand.tsx";
 import { Notices } from "../../classroom/parts/notices.tsx";
-import { ObjectCard } from "../../classroom/parts/object-card.tsx";
 import { PanelView } from "../../classroom/parts/panel.tsx";
 import { Picture, TimeTag } from "../../classroom/parts/picture.tsx";
 import { ProblemBanner } from "../../classroom/parts/text.tsx";
@@ -17,7 +15,6 @@ import { Room, SENT_TO_LAB_KEY } from "../../classroom/room.ts";
 import type { ClassData } from "../../classroom/types.ts";
 import { Viewer } from "../../classroom/viewer.ts";
 import { pageData } from "../../core/lab.ts";
-import { phone } from "../../core/screen.ts";
 import { startTooltips } from "../../ui/tooltip.ts";
 import { storage } from "../../storage.js";
 import { t } from "../../words.js";
@@ -41,15 +38,11 @@ function StudentPage(): VNode {
   } = room;
   const {
     store,
-    screen: { panel, selection, picture, overlay },
+    screen: { terminal, document: shown, topic, hasHeadline },
   } = viewer;
   const explanation = useExplanation(viewer);
-  const topic = topicOf(state, overlay);
   const isLive = state.started && !state.ended;
   const hasText = topic !== "lab" || !isLive || Boolean(explanation);
-  // On a phone, text or a panel leaves no room for the card.
-  const card =
-    selection && store && !(phone.matches && (hasText || panel)) && summarize(store, selection, picture.explains);
 
   // A question to the whole class is answered here first.
   const isLeaving = isLive && state.mode === "own" && question?.stage !== "asking" && room.connection === "open";
@@ -71,20 +64,24 @@ function StudentPage(): VNode {
   const isWatching =
     topic === "question" && !explanation && ["closed", "shown"].includes(question!.stage) && Boolean(store?.isPlaying);
   return (
-    <div class={styles.page} data-layout={!isLive ? "text" : hasText ? "both" : "lab"}>
+    <div
+      class={styles.page}
+      data-layout={!isLive ? "text" : hasText ? "both" : "lab"}
+      data-hides-claim={hasHeadline || Boolean(explanation) || undefined}
+    >
       <ProblemBanner text={room.connection === "gone" ? t("You’re no longer in this class.") : viewer.problem} />
       <header class={styles.header}>
-        <h1>{data.title}</h1>
+        <h1>{(isLive && localize(state.cue.scene)) || data.title}</h1>
         <p>{data.name}</p>
       </header>
       <TextColumn subject={subject} isWatching={isWatching}>
         {explanation ?? <TopicText room={room} topic={topic} />}
       </TextColumn>
-      {isLive && <Picture class={styles.picture} viewer={viewer} hasCard={Boolean(card)} />}
-      {(card || panel) && (
+      {isLive && <Picture class={styles.picture} viewer={viewer} />}
+      {(shown || terminal) && (
         <div class={styles.extras}>
-          {card && <ObjectCard {...card} />}
-          {panel && <PanelView viewer={viewer} panel={panel} />}
+          {shown && <PanelView viewer={viewer} panel={shown} />}
+          {terminal && <PanelView viewer={viewer} panel={terminal} />}
         </div>
       )}
       <footer id="foot" class={styles.footer}>

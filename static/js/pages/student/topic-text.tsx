@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import type { Topic } from "../../classroom/model/screen.ts";
-import { CueText } from "../../classroom/parts/text.tsx";
+import { localize } from "../../classroom/model/text.ts";
+import { CueLine, CueText } from "../../classroom/parts/text.tsx";
 import type { Room } from "../../classroom/room.ts";
 import { language, many, number, t } from "../../words.js";
 import { sentence } from "../../workspace/text/prose.tsx";
@@ -22,7 +23,8 @@ export function TopicText({ room, topic }: { room: Room; topic: Topic }): VNode 
         <p class="more">{t("Opening your lab…")}</p>
       </>
     );
-  return topic === "lab" ? null : <CueText state={state} text={topic === "stop" ? state.stop : state.cue.show} />;
+  if (topic === "stop") return <CueText state={state} text={state.stop} />;
+  return topic === "text" ? <CueLine state={state} /> : null;
 }
 
 function Lobby({
@@ -59,6 +61,7 @@ function Lobby({
 
 function Ending({ room }: { room: Room }): VNode {
   const { correct = 0, of = 0 } = room.you?.score ?? {};
+  const { homework = [] } = room.state;
   return (
     <>
       {sentence(t("The class has ended"))}
@@ -68,6 +71,14 @@ function Ending({ room }: { room: Room }): VNode {
         </p>
       )}
       <p class="more">{t("Your lab and progress are saved.")}</p>
+      {homework.length > 0 && (
+        <nav class={styles.homework} aria-labelledby="homework">
+          <h3 id="homework">{t("Homework")}</h3>
+          {homework.map(({ title, url }) => (
+            <a href={url}>{localize(title)}</a>
+          ))}
+        </nav>
+      )}
       <a class="main" href="/">
         {t("Go to the course")}
       </a>
