@@ -142,10 +142,9 @@ def test_a_demo_pauses_for_a_question_and_counts_who_finishes_a_hand_out(visit, 
     expect(paused).to_be_attached()
     room.press("Cancel question")
     expect(paused).not_to_be_attached()
-    # The lab may resume before the class's state arrives, which reorders the menu.
     expect(page.get_by_role("button", name="Cancel question")).to_be_hidden()
 
-    room.more("Pause shared lab")
+    room.press("Pause")
     expect(paused).to_be_attached()
     room.press("Ask")
     room.press("Yes or no")
@@ -153,7 +152,7 @@ def test_a_demo_pauses_for_a_question_and_counts_who_finishes_a_hand_out(visit, 
     expect(page.get_by_role("button", name="Cancel question")).to_be_hidden()
     lab.run("kubectl get nodes", until="control-plane")
     expect(paused).to_be_attached()
-    room.more("Resume")
+    room.press("Play")
 
     room.press("Hand out")
     page.get_by_role("combobox", name="Goal").select_option("ready")

@@ -57,8 +57,6 @@ def test_the_labs_buttons_fit_beside_the_students_on_a_laptop(visit: Visit, site
     room.press("Start")
     expect(page.locator("#prompter")).to_contain_text("Self-paced work")
 
-    page.locator("#show-students").click()
-
     expect(page.locator("#students")).to_be_visible()
-    bar = page.locator("[data-present] [data-time]")
+    bar = page.locator("#controls")
     assert bar.evaluate("bar => bar.scrollWidth - bar.clientWidth") == 0

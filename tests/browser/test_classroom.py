@@ -8,6 +8,7 @@ from playwright.sync_api import Route, expect
 
 from tests.support.browser.challenges import pass_challenge
 from tests.support.browser.classroom import Classroom
+from tests.support.browser.console_lab import ConsoleLab
 from tests.support.browser.visitor import Visit
 from tests.support.server.running import Site
 
@@ -31,12 +32,7 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
 
     # A fault in the shared lab: everybody sees it, and no learner can undo it.
     expect(room.page.locator("#next")).to_have_text("Ask")
-    room.more("Break something")
-    for machine, refusals in (("worker-9", 1), ("worker-2", 0)):
-        room.page.get_by_label("Fault or command to run").fill(f"power-off {machine}")
-        room.press("Run it")
-        expect(room.page.locator("#dialog .refusal")).to_have_count(refusals)
-    expect(room.page.locator("#dialog")).to_be_hidden()
+    ConsoleLab(room.page).run("power-off worker-2", until="done")
     for page in (projector, tern.page):
         expect(page.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
 
@@ -67,7 +63,14 @@ def test_the_instructor_can_inject_faults_help_learners_and_export_results(room:
     popup.value.close()
     expect(bar).not_to_contain_text("Your instructor is controlling")
 
-    room.press("Pause all labs")
+    room.more("Break students’ labs")
+    for machine, refusals in (("worker-9", 1), ("worker-1", 0)):
+        room.page.get_by_label("Fault or command to run").fill(f"power-off {machine}")
+        room.page.locator("#confirm").click()
+        expect(room.page.locator("#dialog .refusal")).to_have_count(refusals)
+    expect(tern.page.locator("[data-node=worker-1]")).to_have_attribute("data-look", "off")
+
+    room.more("Pause all labs")
     expect(hare.page.locator("#class-bar")).to_contain_text("모든 실험실을 일시 정지했어요")
     expect(projector.locator("#board-footer[data-alert]")).to_contain_text("All labs are paused")
     room.press("Resume")
@@ -101,8 +104,7 @@ def test_the_dashboard_follows_a_student_through_the_challenge(visit: Visit, sit
     room.press("Reopen voting")
     expect(room.page.locator("#next")).to_have_text("Close question")
     expect(tern.page.locator("input[value=a]")).to_be_enabled()
-    room.press("Skip ahead")
-    room.press("Go to the challenge")
+    room.go_to("Go to the challenge")
     expect(projector.locator("body")).to_contain_text("prepare payments")
 
     tern.page.get_by_role("button", name="Test my solution").click()
@@ -139,6 +141,7 @@ def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Si
     # The answer has to arrive before the question closes.
     expect(standing).to_contain_text("Answer submitted")
     room.next("Close question")
+    room.page.locator("#show-students").click()
     expect(room.page.locator("#students [data-correct]")).to_contain_text("gold tern")
     for label, stage in (("Show answers", "closed"), ("Run it", "shown")):
         expect(room.page.locator("#next")).to_have_text(label)
@@ -182,10 +185,10 @@ def test_axe_finds_no_violations_in_a_class(
     expect(wall.page.locator("#board-text .sentence")).to_be_visible()
     assert wall.axe_violations() == []
     learner.page.locator("#foot .hand").click()
+    room.page.locator("#show-students").click()
     room.page.locator("[data-need=hand] > button").click()
     assert teacher.axe_violations() == []
-    room.page.locator("#more summary").click()
-    room.page.locator("[data-dialog=fault]").click()
+    room.page.locator("#go-to").click()
     assert teacher.axe_violations() == []
     room.page.keyboard.press("Escape")
     room.page.locator("#pacing").click()
@@ -195,7 +198,7 @@ def test_axe_finds_no_violations_in_a_class(
     expect(learner.page.locator("#class-bar .hand")).to_be_visible()
     assert learner.axe_violations() == []
 
-    room.page.locator("#more summary").click()
+    room.page.locator("#more > summary").click()
     room.page.locator("[data-dialog=end]").click()
     room.page.locator("#confirm").click()
     room.page.wait_for_url("**/results")
@@ -307,12 +310,11 @@ def test_a_class_that_went_back_by_mistake_can_resume(visit: Visit, site: Site) 
     room.next("Start class")
     room.next("Power off")
     room.next("Continue")
-    expect(room.page.locator("#next")).to_have_text("End class")
+    expect(room.page.locator("#next")).to_have_text("That was the last cue")
 
-    room.press("Go back or replay")
-    room.press("Go back to this point")
+    room.go_to("power-off worker-3")
     expect(room.page.locator("#left-off")).to_contain_text("Three")
     room.press("Resume here")
 
     expect(room.page.locator("#left-off")).to_have_count(0)
-    expect(room.page.locator("#next")).to_have_text("End class")
+    expect(room.page.locator("#next")).to_have_text("That was the last cue")

@@ -1,5 +1,6 @@
-"""The instructor's console: Present, questions, the timeline, fast-forwarding and rehearsals."""
+"""The instructor's console: scenes, levers, questions, the timeline, fast-forwarding and rehearsals."""
 
+import textwrap
 import uuid
 
 import pytest
@@ -12,6 +13,78 @@ from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow
 
+SCENES = textwrap.dedent("""
+    scene servers
+    title Two servers
+    scenario servers
+    cue
+    zoom Machine server-a
+    scene apps
+    title Three apps
+    cue
+    zoom Deployment pay
+    wait 1s
+    cue
+    ask Will it last?
+    answer a Yes
+    answer b No
+""")
+
+
+def test_the_console_follows_a_scenes_close_up_and_its_levers_run_the_lab(
+    visit: Visit, site: Site
+) -> None:
+    room = Classroom(visit, site, sheet=SCENES)
+    page, projector = room.page, room.project("en")
+    screens = [each.locator("[data-close-up]") for each in (page, projector)]
+    page.evaluate("window.wasNotReloaded = true")
+    room.next("Start class")
+    expect(screens[0]).to_contain_text("server-a")
+    expect(page.locator("#prompter")).to_contain_text("Three apps")
+    room.next("Next scene")
+    for screen in screens:
+        expect(screen).to_contain_text("pay")
+    assert page.evaluate("window.wasNotReloaded")
+
+    expect(page.locator("#next")).to_have_text("Ask")
+    expect(page.locator("body.still")).to_be_attached()
+    page.locator("[data-lever] label", has_text="3").first.click()
+    expect(page.get_by_role("button", name="Pause", exact=True)).to_be_visible()
+
+    room.press("Back to the shop")
+    expect(projector.locator("[data-node=worker-2]")).to_be_visible()
+    page.reload()
+    expect(page.get_by_role("button", name="Power off worker-2")).to_be_visible()
+
+    # Running the lab would give the answer away.
+    room.next("Ask")
+    expect(screens[0]).to_be_visible()
+    expect(page.locator("body.still")).to_be_attached()
+    ConsoleLab(page).run("power-off worker-2", until="done")
+    room.next("Close question")
+    expect(page.locator("#next")).to_have_text("Show answers")
+    expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
+    room.press("Dismiss question")
+    expect(projector.locator("[data-poll]")).to_have_count(0)
+
+    room.go_to("Two servers")
+    for screen in screens:
+        expect(screen).to_contain_text("server-a")
+    page.locator("#more > summary").click()
+    expect(page.locator("#more > div > *")).to_have_count(8)
+
+
+def test_the_projector_keeps_the_ingress_beside_a_web_page(
+    visit: Visit, site: Site
+) -> None:
+    room = Classroom(visit, site, sheet="cue\nshow Routes\nview apps\nopen http://shop.local/\n")
+    projector = room.project("en")
+    projector.set_viewport_size({"width": 1024, "height": 768})
+    room.next("Start class")
+
+    expect(projector.locator("[data-panel-kind=browser]")).to_be_visible()
+    expect(projector.locator("[data-link=source]", has_text="/cart")).to_be_visible()
+
 
 def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: Site) -> None:
     room = Classroom(visit, site, start='[value="demo:default"]')
@@ -22,7 +95,7 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
 
     ConsoleLab(page).run("kubectl create namespace spare", until="created")
     room.press("Why?")
-    expect(page.locator("[data-why]")).to_be_visible()
+    expect(page.locator("[data-why]").first).to_be_visible()
 
     # The question closes the explanation, so nothing is left once it's dismissed.
     room.press("Ask")
@@ -30,16 +103,12 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
     page.get_by_label("A", exact=True).fill("Yes")
     page.get_by_label("B", exact=True).fill("No")
     page.keyboard.press("Enter")
-    expect(page.locator("#prompter")).to_contain_text("Will it <b>break</b>?")
+    expect(page.locator("#board-text")).to_contain_text("Will it <b>break</b>?")
     room.next("Close question")
     room.next("Show answers")
-    # The question has paused the lab, so a write has to wait.
-    lab.locator("#terminal textarea:visible").focus()
-    page.keyboard.insert_text("kubectl scale deployment/web --replicas=5")
-    page.keyboard.press("Enter")
-    expect(lab.locator("#terminal .waiting")).to_have_text("Ctrl-C to stop")
-    lab.get_by_role("button", name="The lab is paused").click()
-    expect(lab.get_by_role("log")).to_contain_text("deployment.apps/web scaled")
+    # The question has paused the lab, and a write runs it again.
+    expect(page.locator("#next")).to_have_text("Run the lab")
+    ConsoleLab(page).run("kubectl scale deployment/web --replicas=5", until="web scaled")
     # The blue button doesn't turn into one that would drop the question on a second click.
     expect(page.locator("#next")).to_have_text("The lab is running")
     expect(page.locator("#next")).to_be_disabled()
@@ -49,10 +118,10 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
     room.next("Dismiss question")
     expect(page.locator("#prompter")).to_be_hidden()
 
-    # The terminal keeps its text while the projector's preview is open.
-    page.get_by_role("tab", name="Lab").press("End")
+    # The terminal keeps its text while it's closed.
+    room.press("Terminal")
     expect(page.locator("#board")).to_be_visible()
-    page.get_by_role("tab", name="Workspace").click()
+    room.press("Terminal")
     expect(lab.get_by_role("log")).to_contain_text("worker-4")
 
     room.more("Rename class")
@@ -129,7 +198,7 @@ def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
     room = Classroom(visit, site, sheet=sheet, start="[data-rehearse]")
     page = room.page
     expect(page.locator("#class-head")).to_contain_text("Rehearsal")
-    expect(page.locator("#show-students, #shared-lab")).to_have_count(0)
+    expect(page.locator("#show-students")).to_have_count(0)
 
     room.press("Fast-forward")
 
@@ -139,9 +208,10 @@ def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
     assert room.instructor.axe_violations() == []
     place = page.locator("#next").bounding_box()
     room.next("Continue")
-    expect(page.get_by_label("On screen")).to_contain_text("Done.")
+    expect(page.locator("#board-text")).to_contain_text("Done.")
     assert page.locator("#next").bounding_box() == place
-    room.next("End rehearsal")
+    expect(page.locator("#next")).to_be_disabled()
+    room.press("End rehearsal")
     page.locator("#confirm").click()
     page.wait_for_url(lambda url: "/teach" in url)
 
@@ -159,7 +229,7 @@ def test_pending_pods_leave_every_deployment_in_view_on_a_laptop(visit: Visit, s
     expect(page.locator("[data-workload=pay]")).to_be_in_viewport(ratio=0.95)
 
 
-def test_one_control_pauses_and_one_sends_students_to_their_labs(visit: Visit, site: Site) -> None:
+def test_an_instructor_pauses_the_labs_and_sends_students_to_their_own(visit: Visit, site: Site) -> None:
     room = Classroom(visit, site, what="demo:default")
     page, projector, student = room.page, room.project("en"), room.enter("Mina", "en").page
     projector.set_viewport_size({"width": 1280, "height": 720})
@@ -172,6 +242,7 @@ def test_one_control_pauses_and_one_sends_students_to_their_labs(visit: Visit, s
     room.more("Pause all labs")
     expect(footer).to_contain_text("All labs are paused")
     room.press("Resume")
+    room.press("Play")
     expect(footer).not_to_contain_text("aused")
 
     room.press("Hand out")
@@ -179,7 +250,6 @@ def test_one_control_pauses_and_one_sends_students_to_their_labs(visit: Visit, s
     room.press("Start")
     student.wait_for_url("**/lab/**")
     copy = student.url
-    expect(page.get_by_role("button", name="Pause all labs")).to_be_visible()
     expect(projector.locator("[data-progress]")).to_have_text("1 of 1 working")
     expect(footer.locator("p").last).to_have_text("1 student")
     expect(projector.locator("#place")).to_be_hidden()
@@ -240,5 +310,5 @@ def test_a_student_returns_on_another_device_and_gets_a_hint(visit: Visit, site:
     student.page.get_by_role("button", name="Got it").click()
     expect(student.page.locator("[data-notice]")).to_have_count(0)
 
-    room.page.get_by_role("tab", name="Workspace").click()
+    room.next("Start class")
     expect(room.page.locator("#students")).to_have_count(0)

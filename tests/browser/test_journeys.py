@@ -103,6 +103,7 @@ def test_a_class_joins_votes_and_sees_the_answer(visit: Visit, site: Site) -> No
         learner.page.locator(f'input[value="{letter}"]').check(force=True)
     expect(projector.locator("[data-vote-count]")).to_contain_text("3")
     expect(hare.page.locator("#column")).to_contain_text("모르겠어요")
+    room.page.locator("#show-students").click()
     # A raised hand is listed first even after the learner has answered.
     tern.page.get_by_role("button", name="Raise hand").click()
     expect(tern.page.get_by_label("What’s your question?")).to_be_focused()

@@ -54,13 +54,11 @@ def check_the_class_follows_the_timeline(lab, screens):
 
 
 def hurry_on(page):
-    """Press the remote and Fast-forward, and return whether the last cue has ended."""
-    if page.locator("#next").all_inner_texts() == ["End rehearsal"]:
+    """Press the remote, and return whether the last cue has ended."""
+    if page.locator("#next").all_inner_texts() == ["That was the last cue"]:
         return True
-    # The remote does nothing while a cue is running, and Fast-forward is only there until it ends.
+    # The remote also fast-forwards a cue that is running.
     page.keyboard.press("PageDown")
-    skip = page.locator("#prompter button:not([aria-disabled])", has_text="Fast-forward")
-    skip.evaluate_all("all => all.forEach((each) => each.click())")
     return False
 
 
@@ -100,7 +98,7 @@ def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused
     phone = room.enter("Mina", "en", width=390, height=664).page
     room.press("Ask")
     room.press("Yes or no")
-    expect(room.page.locator("#question")).to_contain_text("A Yes B No")
+    expect(room.page.locator("[data-poll]")).to_contain_text("AYesBNo")
     phone.locator(".answer").first.click()
     expect(phone.locator("#column")).to_contain_text("Answer submitted")
     main = room.page.locator("#next")
@@ -118,7 +116,7 @@ def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused
     expect(task).to_be_visible()
     phone.evaluate(SETTLE)
     assert task.evaluate("task => task.scrollHeight - task.clientHeight") <= 1
-    room.press("Pause all labs")
+    room.more("Pause all labs")
     expect(phone.get_by_text("Look at the projector.")).to_be_in_viewport()
     expect(phone.locator("#class-bar")).not_to_have_css("box-shadow", "none")
 
@@ -134,7 +132,6 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     for screen in screens:
         expect(screen.locator("[data-panel-kind]")).to_contain_text("deployment.apps/web scaled")
 
-    page.get_by_role("tab", name="Workspace").click()
     lab.area.locator("[data-tab=editor]").click()
     replace_text(lab.area.locator("#editor .cm-content"), MANIFEST)
     lab.area.locator("#editor .apply").click()
@@ -147,10 +144,8 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     for screen in screens:
         expect(screen.locator("[data-node=worker-2]")).to_have_attribute("data-look", "off")
     check_the_class_follows_the_timeline(lab, screens)
-    room.more("Add bookmark")
-    expect(lab.marks).to_have_count(1)
     lab.run("kubectl delete deployment cart", until="deleted")
-    lab.marks.press("Enter")
+    lab.area.get_by_role("button", name="Before kubectl delete").press("Enter")
     for screen in screens:
         expect(screen.locator("[data-past-tag]")).to_be_in_viewport()
     lab = lab.switch("Rewind the lab")
@@ -159,7 +154,7 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     pods = lab.pod_names()
     assert {name.partition("-")[0] for name in pods} >= {"cart", "hello"}
 
-    lab.area.locator("[data-tab=apps]").click()
+    room.more("Apps")
     lab.area.locator('.apps-place [data-key="default/hello"]').first.click(modifiers=["Alt"])
     for screen in screens:
         expect(screen.locator(".shows-apps")).to_be_visible()
@@ -185,7 +180,4 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     room.press("Rehearse")
     page.wait_for_url("**/console")
     room.instructor.wait_until(lambda: hurry_on(page), page.locator("#prompter").inner_text)
-    # A click just as the last cue ends asks whether to end the rehearsal.
-    page.keyboard.press("Escape")
-    page.get_by_role("tab", name="Lab").click()
     assert ConsoleLab(page).pod_names() == pods

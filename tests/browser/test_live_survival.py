@@ -15,7 +15,8 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
     room.next("Start class")
     page, projector, student = room.page, room.project("en"), room.enter("Mina", "en")
     lab = ConsoleLab(page).area
-    lab.get_by_role("tab", name="Chaos test").click()
+    expect(page.locator("#prompter")).to_contain_text("1250m")
+    room.press("Chaos test")
     lab.get_by_role("button", name="Run the chaos test").click()
     lab.locator("td[data-status=failed] button").first.click()
     lab.locator("#replay input").fill("10")
@@ -37,7 +38,6 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
     expect(student.page.locator("[data-kind=Pod][data-key^='default/pay-']")).to_have_count(2)
 
     page.set_viewport_size({"width": 1280, "height": 720})
-    page.locator("#show-students").click()
     page.locator("#students").get_by_role("button", name="Mina").click()
     room.press("Chaos test on the projector")
     for screen in (projector, lab):
@@ -46,16 +46,18 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
     expect(lab.locator("#terminal")).to_be_hidden()
     expect(lab.locator("td[data-app=pay]").first).to_be_in_viewport(ratio=0.9)
 
-    room.press("Bring everyone back")
-    lab.get_by_role("tab", name="Cluster").click()
+    room.next("Bring everyone back")
+    expect(page.locator("#pacing")).to_have_text("Hand out")
+    room.press("Show only the diagram")
     lab.get_by_role("button", name="Power off worker-1").click()
-    expect(lab.locator("#story")).to_contain_text("worker-1 was powered off")
-    lab.get_by_role("tab", name="Trace").click()
+    expect(lab.locator("[data-node=worker-1]")).to_have_attribute("data-look", "off")
+    page.evaluate(SETTLE)
+    room.more("Trace")
     room.instructor.advance(60)
     lab.locator("#trace").get_by_role("button", name="was marked NotReady").click()
     expect(projector.locator("#trace h3")).to_contain_text("node-lifecycle-controller")
 
-    lab.get_by_role("tab", name="Cluster").click()
+    room.press("Show only the diagram")
     expect(projector.locator("#diagram")).to_be_visible()
     lab.locator("#faults summary").click()
     with page.expect_popup() as opened:

@@ -46,7 +46,7 @@ def hold_a_class(instructor: Visitor, student: Visitor) -> None:
     expect(page.locator("#students li")).to_have_count(1)
     press(page, "Start class")
     expect(page.locator("#next")).to_have_text("Ask")
-    page.locator("#more summary").click()
+    page.locator("#more > summary").click()
     press(page, "End class")
     page.locator("#confirm").click()
     page.wait_for_url("**/results")

@@ -38,7 +38,7 @@ test("raised hands come first, the longest first, then who failed, then who is s
 
 test("the blue button says what it does next", () => {
   const cue = { about: words("When can they pay?"), lines: ["power-off worker-3"] };
-  const at = (next, more = {}) => nextStep({ ...state, next, question, ...more });
+  const at = (next, more = {}) => nextStep({ ...state, scenes: [], next, question, ...more });
 
   assert.equal(at({ do: "go", kind: "ask", ...cue }).label, "Ask");
   assert.equal(at({ do: "go", kind: "act", ...cue }).label, "Power off");
@@ -47,7 +47,6 @@ test("the blue button says what it does next", () => {
   assert.equal(at({ do: "go", kind: "recall", ...cue }).label, "Show again");
   assert.deepEqual([at({ do: "ask-again" }).label, at({ do: "ask-again" }).act], ["Ask again", "next"]);
   assert.equal(at({ do: "wait" }).label, "");
-  assert.equal(at({ do: "end" }).act, "end");
 });
 
 test("a cue that has no words is listed by what happens in it", () => {

@@ -3,22 +3,38 @@ import { test } from "node:test";
 
 import { showsProgress } from "../../static/js/classroom/model/screen.ts";
 import { cueTitle, nextStep } from "../../static/js/classroom/model/next-step.ts";
-import { pauseChoices } from "../../static/js/classroom/model/pause.ts";
 
-const demo = { demo: true, started: true, mode: "together", next: { do: "end" }, cue: { show: {} }, picture: { view: "nodes" }, question: null };
+const demo = { demo: true, started: true, mode: "together", next: { do: "end" }, cue: { show: {} }, picture: { view: "nodes" }, question: null, scenes: [] };
 const cue = { do: "go", about: {}, lines: [] };
 const scripted = (next) => ({ ...demo, demo: false, next: { ...cue, ...next } });
 
-test("a demo's blue button finishes what the instructor started, and never ends the class", () => {
-  const act = (more, isPaused) => nextStep({ ...demo, ...more }, isPaused).act;
+test("after the last cue, the blue button finishes what the instructor started, and never ends the class", () => {
+  for (const isDemo of [true, false]) {
+    const act = (more, isPaused) => nextStep({ ...demo, demo: isDemo, ...more }, isPaused).act;
+    const asked = (stage, key = "own-1") => ({ question: { stage, key } });
 
-  assert.equal(act({}), "none");
-  assert.equal(act({ poster: true }), "poster");
-  assert.equal(act({ mode: "own" }), "none");
-  assert.equal(act({ question: { stage: "shown" } }, true), "run");
-  assert.equal(act({ question: { stage: "shown" } }, false), "wait");
-  assert.equal(act({ question: { stage: "decided" } }, true), "dismiss");
-  assert.equal(act({ demo: false }), "end");
+    assert.equal(act({}), isDemo ? "none" : "wait");
+    assert.equal(act({ poster: true }), "poster");
+    assert.equal(act({ mode: "own" }), "together");
+    assert.equal(act(asked("shown"), true), "run");
+    assert.equal(act(asked("shown"), false), "wait");
+    assert.equal(act(asked("decided"), true), "dismiss");
+    assert.equal(act(asked("shown", "cue-3"), true), "dismiss");
+  }
+});
+
+test("the blue button names the scene that it starts", () => {
+  const scenes = [{ cue: 4, title: { en: "Pods" } }];
+  const at = (number) => nextStep({ ...scripted({ kind: "say", cue: number }), scenes });
+
+  assert.deepEqual([at(4).label, at(4).about, at(5).label], ["Next scene", "Pods", "Continue"]);
+});
+
+test("a long command doesn't describe its cue", () => {
+  const line = `kubectl patch ingress shop -p '${"x".repeat(60)}'`;
+  const step = nextStep(scripted({ kind: "run", lines: [line], about: { en: [[["code", line]]] } }));
+
+  assert.doesNotMatch(JSON.stringify(step), /kubectl/);
 });
 
 test("a press that brings students back from their own labs says so", () => {
@@ -53,25 +69,6 @@ test("a reveal isn't mistaken for its question, or for a plain wait", () => {
   const shown = { en: [[["text", "Why?"]]] };
   assert.notDeepEqual(cueTitle({ ...cue, kind: "recall", shown }), cueTitle({ ...cue, kind: "ask", shown }));
   assert.equal(nextStep(scripted({ kind: "run", reveal: true })).label, "Show the correct answer");
-});
-
-const pauses = (more, isPaused = false, isPausedHere = false) => pauseChoices({ ...demo, ...more }, isPaused, isPausedHere).map(({ actions }) => actions.join(" "));
-
-test("Pause stops the labs that the students are in, and its menu has the other scope", () => {
-  assert.deepEqual(pauses({}), ["pause-shared", "pause-all"]);
-  assert.deepEqual(pauses({ mode: "own" }), ["pause-all", "pause-shared"]);
-  assert.deepEqual(pauses({ mode: "own", demo: false }, true), ["pause-all", "resume-shared"]);
-  assert.deepEqual(pauses({ mode: "own", rehearsal: true }), ["pause-shared"]);
-});
-
-test("one press resumes what the instructor paused, but not a lab that waits for a vote or a cue", () => {
-  const voting = { question: { stage: "asking" }, next: { do: "close" } };
-  assert.equal(pauses({}, true)[0], "resume-shared");
-  assert.equal(pauses({ mode: "own" }, true, true)[0], "resume-shared");
-  assert.deepEqual(pauses({ frozen: true }, true), ["resume-all resume-shared"]);
-  assert.deepEqual(pauses({ frozen: true, ...voting }, true), ["resume-all"]);
-  assert.deepEqual(pauses({ frozen: true, demo: false, next: { do: "go" } }, true), ["resume-all"]);
-  assert.equal(pauses(voting, true)[0], "pause-all");
 });
 
 test("the projector shows progress during self-paced work, until the instructor shows something", () => {

@@ -92,8 +92,9 @@ def _next(command: Command) -> None:
     match next_action(room, command.sheet, question):
         case "start":
             start_class(room, command.sheet)
-        case "end" if command.sheet.is_demo and question is not None and not was_covered:
-            # A demo has no next cue, so the remote finishes its question.
+        case "end" if room.mode == Classroom.OWN and not was_covered:
+            _come_together(command)
+        case "end" if question is not None and not was_covered:
             question_actions.run_or_dismiss(command, question)
         case "wait" | "end":
             # On a remote nobody sees that there is nothing to press, and it ends no class.
@@ -106,7 +107,7 @@ def _next(command: Command) -> None:
             part = command.sheet.cues[room.cue].parts[room.scene]
             lab_control.send_scene(room.link, {"pace": part.scene.pace})
         case "experiment" if question is not None:
-            experiments.run(room, question, pauses=not command.sheet.is_demo)
+            experiments.run(room, question, pauses=room.cue + 1 < len(command.sheet.cues))
         case step if step in ALERT_STEPS:
             ALERT_STEPS[step](room, command.sheet)
         case step if step in POLL_STEPS:
@@ -222,6 +223,7 @@ def _asked_before(sheet: Sheet, number: int) -> str:
 def arrive(room: Classroom, sheet: Sheet) -> None:
     """Show a cue's question, and send learners where it wants them."""
     cue = sheet.cues[room.cue]
+    starts_scene = sheet.scene_at(room.cue).first_cue == room.cue
     if cue.question is not None:
         question = polls.open_question(room, cue.question)
         if question.stage not in Question.OPEN:
@@ -239,13 +241,13 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
             (cue.show or cue.restart is not None)
             and not polls.is_pending(polls.current_question(room))
         )
-        or sheet.scene_at(room.cue).first_cue == room.cue
+        or starts_scene
     ):
         room.asked = ""
     room.recalled = (
         cue.recall if polls.revealed_questions(room).filter(key=cue.recall).exists() else ""
     )
-    if cue.together:
+    if cue.together or starts_scene:
         self_paced.bring_back(room, sheet)
     if cue.is_copy:
         self_paced.hand_out_copies(room, "")
@@ -253,10 +255,14 @@ def arrive(room: Classroom, sheet: Sheet) -> None:
         _be_on_their_own(room, sheet, cue.own.until)
 
 
+def _come_together(command: Command) -> None:
+    self_paced.bring_back(command.room, command.sheet)
+    recording.record(command.room, "together")
+
+
 def _mode(command: Command) -> None:
     if command.fields.get("mode") == Classroom.TOGETHER:
-        self_paced.bring_back(command.room, command.sheet)
-        recording.record(command.room, "together")
+        _come_together(command)
     elif command.fields.get("mode") == Classroom.OWN:
         self_paced.put_question_away(command.room)
         recording.record(command.room, "own")

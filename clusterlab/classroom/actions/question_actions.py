@@ -69,7 +69,8 @@ def _resume_after(command: Command, question: Question) -> None:
 def _run_after(command: Command, question: Question) -> None:
     """Run the lab after an improvised question. Between cues, a cue sheet keeps its lab paused."""
     room = command.room
-    should_run = command.sheet.is_demo or (room.scene >= 0 and not room.stop)
+    is_last_cue = room.cue + 1 == len(command.sheet.cues)
+    should_run = not room.stop and (room.scene >= 0 or is_last_cue)
     if question.key.startswith(polls.AD_HOC_PREFIX) and should_run and not room.frozen:
         lab_control.send_scene(room.link, {"pace": {"paused": False}})
 
@@ -101,23 +102,27 @@ def _withdraw(command: Command) -> None:
 
 
 def _dismiss(command: Command) -> None:
-    """Take a closed question off the screens, and keep its votes."""
-    _resume_after(command, _require_question(command, Question.CLOSED, *Question.TOLD))
+    """Take the question off the screens, and keep its votes."""
+    question = _require_question(
+        command, Question.ASKING, Question.CLOSED, Question.TALKING, *Question.TOLD
+    )
+    if question.stage not in Question.TOLD:
+        polls.close_question(question)
+    _resume_after(command, question)
     command.room.asked = command.room.recalled = ""
     recording.record(command.room, "dismiss")
 
 
 def set_aside(command: Command) -> None:
-    """Close and dismiss a question whose votes haven't been shown, if there is one."""
+    """Dismiss a question whose votes haven't been shown, if there is one."""
     question = polls.current_question(command.room)
     if question is not None and question.stage not in Question.TOLD:
-        polls.close_question(question)
         _dismiss(command)
 
 
 def run_or_dismiss(command: Command, question: Question) -> None:
-    """Run the lab to see what happens. Once the instructor has scored the question, dismiss it."""
-    if question.stage == Question.DECIDED:
+    """Run the lab to decide an improvised question. Dismiss a question that has nothing to wait for."""
+    if question.stage == Question.DECIDED or polls.is_pending(question):
         _dismiss(command)
     else:
         _run_after(command, question)

@@ -269,7 +269,11 @@ def _brief(room: Classroom, number: int, sheet: Sheet) -> Fields:
         for part in cue.parts
         for line in part.scene.lines
     ]
-    shown = _asked(cue, sheet) or cue.show or _first_action(cue, lines)
+    shown = _asked(cue, sheet) or cue.show
+    if cue.output == "hide":
+        lines = []
+    else:
+        shown = shown or _first_action(cue, lines)
     if cue.view and cue.kind == "say":
         lines = [f"view {cue.view['view']}"]
     return {

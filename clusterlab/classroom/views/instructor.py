@@ -25,7 +25,6 @@ from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets import generator, loader, registry
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.labs.caching import disable_caching
-from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.transactions import restartable
 from simulation.kernel.reasons import Refused
 
@@ -99,7 +98,6 @@ def show_lab(request: HttpRequest, id: str) -> HttpResponse:
 def _render_console(request: HttpRequest, room: Classroom, role: str) -> HttpResponse:
     sheet = load_sheet(room)
     lab = state.link_of(room.link if role == INSTRUCTOR else room.view) or {}
-    has_suggestion = sheet.is_demo and not sheet.survival
     return pages.render_screen(
         request,
         room,
@@ -109,7 +107,6 @@ def _render_console(request: HttpRequest, room: Classroom, role: str) -> HttpRes
         lab_id=lab.get("id"),
         ws_path=lab.get("ws"),
         goal=survival.describe_goal(sheet),
-        starting_point=STARTING_POINTS.get(sheet.scenario) if has_suggestion else None,
     )
 
 

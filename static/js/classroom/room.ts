@@ -14,7 +14,7 @@ const HEARTBEAT_MS = 4_000;
 const ERROR_SHOWN_MS = 6_000;
 const STAGGER_MS_PER_STUDENT = 15;
 /** These depend on the shared lab, so they wait for the input that came before them. */
-const LAB_ACTIONS = ["ask", "bookmark", "copy", "go", "jump", "next", "return", "revisit", "skip"];
+const LAB_ACTIONS = ["ask", "copy", "go", "jump", "next", "return", "revisit", "skip"];
 
 export const EMPTY_MIRROR: Mirror = {
   view: "",

@@ -144,8 +144,8 @@ export interface StaffState extends ClassState, Record<"has_own_labs" | "skippin
   next: NextCue;
   cues: CueSummary[];
   visited: number[];
-  /** The later cues that the class can skip to. */
   scenes: { cue: number; title: Record<string, string>; minutes: number }[];
+  /** The cues that start with a new lab, which the class can skip to. */
   jumps: { cue: number; is_challenge: boolean }[];
   /** Where the class was before it went back. */
   left: CueSummary | null;

@@ -97,14 +97,15 @@ export class Lab {
   /** Why the latest press that has no outcome in the store ended. The banner shows it. */
   @tracked accessor refusal: Error | null = null;
   /** This page has sent a command or a change of pace. */
-  onOrder?: (order: { do?: string; pace?: { step?: boolean } }) => void;
+  onOrder?: (order: { do?: string; pace?: Partial<Pace> & { step?: boolean } }) => void;
   @tracked accessor #socket: Socket<LabMessage>;
   readonly #stopFollowing: () => void;
   /** The last frame that was applied. */
   #position: Position | null = null;
   /** Aborted when another lab takes this one's place. */
   #lifetime = new AbortController();
-  @tracked accessor #isMoving = false;
+  /** Whether the store still has the tables of the lab that this one replaces. */
+  @tracked accessor isMoving = false;
   #successor?: Lab;
   #sleepingPolls = 0;
   #ackedSeq = 0;
@@ -128,7 +129,7 @@ export class Lab {
 
   /** Whether the picture is about to be replaced by an earlier one. */
   get isStale(): boolean {
-    return this.inputs.isRewinding || this.#isMoving || this.store.past.isLoading;
+    return this.inputs.isRewinding || this.isMoving || this.store.past.isLoading;
   }
 
   /** Ask a question. A refusal rejects with `{ reason }`. */
@@ -247,7 +248,7 @@ export class Lab {
     this.#socket.close();
     this.#lifetime.abort(new LabReplaced());
     this.#lifetime = new AbortController();
-    this.#isMoving = true;
+    this.isMoving = true;
     this.address = address;
     this.#position = null;
     this.store.commands.all = new Map();
@@ -319,7 +320,7 @@ export class Lab {
 
   #applySnapshot(frame: Snapshot): void {
     if (!this.#position && this.store.loaded) this.store.resetTimeline();
-    this.#isMoving = false;
+    this.isMoving = false;
     this.#position = { epoch: frame.epoch, seq: frame.seq };
     this.#acknowledge();
     const isCatchingUp = this.store.loaded && this.store.connection !== "open";

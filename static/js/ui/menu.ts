@@ -7,7 +7,7 @@ function close(menu: HTMLDetailsElement): void {
 
 /** Close the menu in which a choice was made, and give the focus back to its button. */
 export function closeMenu({ target }: Event): void {
-  const menu = (target as Element).closest("details")!;
+  const menu = (target as Element).closest<HTMLDetailsElement>("details[data-menu]")!;
   close(menu);
   menu.querySelector("summary")!.focus();
 }

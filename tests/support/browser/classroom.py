@@ -62,9 +62,19 @@ class Classroom:
         self.page.get_by_role("button", name=name, exact=True).first.click()
 
     def more(self, name: str) -> None:
-        """Choose an item in the console's More menu."""
-        self.page.locator("#more summary").click()
-        self.page.locator("#more").get_by_role("button", name=name, exact=True).click()
+        """Choose an item in the console's More menu, at either level."""
+        menu = self.page.locator("#more")
+        menu.locator("> summary").click()
+        item = self.page.get_by_role("button", name=name, exact=True, include_hidden=True)
+        menu.locator(item).wait_for(state="attached")
+        for group in menu.locator("details", has=item).all():
+            group.locator("summary").click()
+        menu.locator(item).click()
+
+    def go_to(self, place: str) -> None:
+        """Choose a scene or a cue in the console's list."""
+        self.page.locator("#go-to").click()
+        self.page.locator("#dialog").get_by_role("button", name=place).click()
 
     def next(self, label: str) -> None:
         """Wait until the console's main button has this label, and click it."""

@@ -20,7 +20,7 @@ PODS = "kubectl get pods -o jsonpath='pods={.items[*].metadata.name};'"
 
 
 class ConsoleLab:
-    """The shared lab in a console, in Present or in the workspace."""
+    """The shared lab in a console."""
 
     def __init__(self, page):
         self.page, self.area = page, page.locator("#shared-lab")
@@ -36,10 +36,10 @@ class ConsoleLab:
         return ConsoleLab(self.page)
 
     def run(self, line, until):
-        if not self.area.locator("[data-present]").count():
+        self.page.evaluate(SETTLE)
+        if self.area.locator("[data-tab=terminal]").count():
             self.area.locator("[data-tab=terminal]").click()
-        elif not self.area.locator("#terminal").count():
-            self.page.evaluate(SETTLE)
+        else:
             self.page.keyboard.press("/")
         self.area.locator("#terminal textarea:visible").focus()
         self.page.keyboard.insert_text(line)

@@ -3,8 +3,8 @@
 import { t } from "../../words.js";
 import type { Text } from "../../workspace/text/sentences.ts";
 import type { CueSummary, NextCue, StaffState } from "../types.ts";
-import { isRevealed } from "./questions.ts";
-import { firstParagraph } from "./text.ts";
+import { isImprovised, isRevealed } from "./questions.ts";
+import { firstParagraph, localize } from "./text.ts";
 
 interface Description {
   /** The small heading above `about`. */
@@ -12,23 +12,32 @@ interface Description {
   about: Text | string;
   label: string;
   /** "wait" disables the button, and "none" hides it. */
-  act?: "next" | "end" | "skip" | "poster" | "run" | "dismiss" | "wait" | "none";
+  act?: "next" | "together" | "skip" | "poster" | "run" | "dismiss" | "wait" | "none";
 }
+
+/** A longer command would bury what the cue is about. */
+const COMMAND_LENGTH_MAX = 60;
 
 export type NextStep = Required<Description>;
 
 export function nextStep(state: StaffState, isPaused = false): NextStep {
   const { next } = state;
-  if (state.demo && next.do === "end") return inDemo(state, isPaused);
+  if (next.do === "end") return afterLastCue(state, isPaused);
   if (next.do !== "go") return { act: "next", ...STEPS[next.do](state) };
+  const scene = state.scenes.find(({ cue }) => cue === next.cue);
+  if (scene) {
+    const when = state.mode === "own" ? t("Bring everyone back and continue") : t("Next");
+    return { act: "next", when, about: localize(scene.title)!, label: t("Next scene") };
+  }
   // A lesson brings a question back in order to reveal its answer.
   const cue = CUES[state.lesson && next.kind === "recall" ? "reveal" : kindOf(next)](next);
   const label = next.kind === "ask" ? t("Bring everyone back and ask") : t("Bring everyone back and continue");
   return { act: "next", ...cue, ...(next.together && { label }) };
 }
 
-/** A demo has no cues, so the button finishes whatever the instructor has started. */
-function inDemo({ poster, question, recalled, experiment }: StaffState, isPaused: boolean): NextStep {
+/** The button finishes whatever the instructor has started. It never ends the class. */
+function afterLastCue(state: StaffState, isPaused: boolean): NextStep {
+  const { poster, question, recalled, experiment } = state;
   if (poster)
     return {
       act: "poster",
@@ -36,8 +45,10 @@ function inDemo({ poster, question, recalled, experiment }: StaffState, isPaused
       about: t("Latecomers can still join."),
       label: t("Show the lab"),
     };
+  if (state.mode === "own")
+    return { act: "together", when: t("Next"), about: t("Students keep their labs."), label: t("Bring everyone back") };
   if (question && isRevealed(question) && !recalled) {
-    if (question.stage !== "shown")
+    if (question.stage !== "shown" || !isImprovised(question))
       return {
         act: "dismiss",
         when: t("Next"),
@@ -60,7 +71,8 @@ function inDemo({ poster, question, recalled, experiment }: StaffState, isPaused
           label: t("The lab is running"),
         };
   }
-  return { act: "none", when: "", about: "", label: "" };
+  if (state.demo) return { act: "none", when: "", about: "", label: "" };
+  return { act: "wait", when: "", about: t("Keep experimenting in the lab."), label: t("That was the last cue") };
 }
 
 /** A lesson's bookmarks only have numbers, which mean nothing to the instructor. */
@@ -76,7 +88,7 @@ const kindOf = ({ kind, copy, revisit, bookmark, reveal, dismiss, lines }: CueSu
   return isNamed(bookmark) && isQuiet ? "bookmark" : kind;
 };
 
-const STEPS: Record<Exclude<NextCue["do"], "go">, (state: StaffState) => Description> = {
+const STEPS: Record<Exclude<NextCue["do"], "go" | "end">, (state: StaffState) => Description> = {
   start: () => ({
     when: t("Next"),
     about: t("Start when everyone’s here. Latecomers can still join."),
@@ -139,20 +151,6 @@ const STEPS: Record<Exclude<NextCue["do"], "go">, (state: StaffState) => Descrip
           about: t("It pauses by itself. Fast-forward to get there sooner."),
           label: "",
         },
-  end: ({ rehearsal }) =>
-    rehearsal
-      ? {
-          act: "end",
-          when: t("That was the last cue"),
-          about: t("End the rehearsal, or go back to any cue."),
-          label: t("End rehearsal"),
-        }
-      : {
-          act: "end",
-          when: t("That was the last cue"),
-          about: t("End the class. Students keep their labs."),
-          label: t("End class"),
-        },
 };
 
 const CUES: Record<ReturnType<typeof kindOf>, (next: CueSummary) => Description> = {
@@ -208,11 +206,12 @@ function commandOf(next: CueSummary, when: string, fallback: Text | string): Omi
   const lines = next.lines.map((each) => each.split("\n")[0]);
   const line = lines.join("; ");
   const about = firstParagraph(next.about).length ? firstParagraph(next.about) : fallback;
-  if (!line) return { when, about };
   // The server describes a cue without text by its command.
-  return about[0]?.[1] === lines[0]
-    ? { when: t("Next, in the shared lab"), about: [["code", line]] }
-    : { when: t("Next: {line}", { line }), about };
+  const hasText = about[0]?.[1] !== lines[0];
+  if (!line || line.length > COMMAND_LENGTH_MAX) return { when, about: hasText ? about : fallback };
+  return hasText
+    ? { when: t("Next: {line}", { line }), about }
+    : { when: t("Next, in the shared lab"), about: [["code", line]] };
 }
 
 const KINDS: Partial<Record<ReturnType<typeof kindOf>, (cue: CueSummary) => string>> = {

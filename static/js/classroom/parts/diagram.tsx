@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { type Lab, type Store, isRunning } from "../../core/lab.ts";
-import { WHOLE_LAB } from "../../views/stage/view.ts";
+import { type PictureActions, WHOLE_LAB } from "../../views/stage/view.ts";
 import { ViewPicker } from "../../views/view-picker.tsx";
 import { t } from "../../words.js";
 import { standIns } from "../model/pointer.ts";
@@ -15,25 +15,16 @@ import { Pointer } from "./pointer.tsx";
 
 /** A figure can't leave anything out, so its text may be a little smaller than the stage's. */
 const PROJECTED_FONT_PX = { min: 17, max: 36 };
-/** In less than this width, the projector's Apps view has room for Services and workloads only. */
-const ALL_COLUMNS_WIDTH_MIN = 1_190;
-const IN_OUTER_COLUMNS = [
-  "ConfigMap",
-  "Gateway",
-  "HTTPRoute",
-  "Ingress",
-  "PersistentVolumeClaim",
-  "Secret",
-  "ServiceAccount",
-];
 
 interface Props {
   lab: Lab | { store: Store } | null;
   screen: Screen;
   isProjected: boolean;
+  /** Adds the levers and the buttons that change the lab. */
+  actions?: PictureActions;
 }
 
-export function Diagram({ lab, screen, isProjected }: Props): VNode {
+export function Diagram({ lab, screen, isProjected, actions }: Props): VNode {
   const place = useRef<HTMLDivElement>(null);
   const parts = useSignal<{ views: ViewPicker; finder: TargetFinder } | null>(null);
   const targets = useSignal<Targets | null>(null);
@@ -65,15 +56,14 @@ export function Diagram({ lab, screen, isProjected }: Props): VNode {
           .flat()
           .find(({ kind }) => kind === "Node")?.key) ??
       "";
-    const isSlim =
-      isProjected &&
-      picture.isWholeLab &&
-      width < ALL_COLUMNS_WIDTH_MIN &&
-      !IN_OUTER_COLUMNS.includes(target?.kind ?? "");
-    const columns = isSlim ? picture.columns.filter((each) => each === "services") : picture.columns;
     views.draw(
       lab,
-      { ...picture, columns, isFollowing: true },
+      {
+        ...picture,
+        actions: actions && { select: actions.select },
+        hasLevers: Boolean(actions),
+        isFollowing: !actions,
+      },
       {
         id: "scene",
         isProjected,
@@ -81,6 +71,7 @@ export function Diagram({ lab, screen, isProjected }: Props): VNode {
         pointedAt,
         hidesForecasts,
         hasCaption: !screen.hasHeadline,
+        controls: actions,
         ...(picture.isWholeLab && { setup: WHOLE_LAB }),
       },
     );

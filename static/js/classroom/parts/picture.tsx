@@ -14,16 +14,24 @@ import { StudentTest } from "./student-test.tsx";
 
 const PAST_RETRY_MS = 3_000;
 
-export function Picture({ viewer, class: className }: { viewer: Viewer; class: string }): VNode {
+interface Props {
+  viewer: Viewer;
+  class?: string;
+  /** False draws the picture at the page's own text size. */
+  isProjected?: boolean;
+}
+
+export function Picture({ viewer, class: className = "", isProjected = viewer.isProjected }: Props): VNode {
   const {
     lab,
-    store,
     screen,
-    isProjected,
+    controls,
     room: {
       mirror: { details },
     },
   } = viewer;
+  // The console's store leads, and the other screens' stores follow it.
+  const store = controls ? null : viewer.store;
   const { overlay, selection, closeUp = null, past = null } = screen;
 
   useLayoutEffect(() => {
@@ -47,14 +55,20 @@ export function Picture({ viewer, class: className }: { viewer: Viewer; class: s
       id="place"
       class={`${styles.picture} ${className}`}
       aria-label={t("Cluster")}
-      data-past={store?.isPast || undefined}
+      data-past={viewer.store?.isPast || undefined}
     >
       {overlay ? (
         <div class={styles.layer}>
           <OverlayView viewer={viewer} overlay={overlay} />
         </div>
       ) : (
-        <Diagram lab={lab} screen={screen} isProjected={isProjected} />
+        <Diagram
+          key={viewer.room.state.lab?.id}
+          lab={lab}
+          screen={screen}
+          isProjected={isProjected}
+          actions={controls?.actions}
+        />
       )}
     </section>
   );

@@ -1,5 +1,6 @@
 // The console's state: the class, its shared lab, and what the instructor has open.
 
+import { computed } from "@preact/signals";
 import { type NextStep, nextStep } from "../../classroom/model/next-step.ts";
 import { localize } from "../../classroom/model/text.ts";
 import { Room } from "../../classroom/room.ts";
@@ -11,24 +12,8 @@ import { tracked } from "../../core/signals.ts";
 import type { Pick } from "../../workspace/checks/picks.ts";
 import { SharedLab } from "./shared-lab.ts";
 
-const VIEWS = ["lab", "workspace", "projector"] as const;
-
-/** Present, the free lab's panels, or a preview of the projector. */
-export type View = (typeof VIEWS)[number];
 export type DialogName =
-  | "ask"
-  | "handOut"
-  | "fault"
-  | "hint"
-  | "back"
-  | "jump"
-  | "bookmarks"
-  | "answers"
-  | "manifest"
-  | "rename"
-  | "remove"
-  | "unreachable"
-  | "end";
+  "ask" | "handOut" | "fault" | "hint" | "goTo" | "bookmarks" | "answers" | "manifest" | "rename" | "remove" | "end";
 
 export interface DeskProps {
   desk: Desk;
@@ -40,30 +25,35 @@ export class Desk {
   /** Null for a teaching assistant, who helps students but can't run the class. */
   readonly shared: SharedLab | null;
   @tracked accessor showsStudents = false;
-  @tracked accessor showsNotes = true;
   @tracked accessor dialog: { name: DialogName; student?: number } | null = null;
   /** The student whose buttons are open. */
   @tracked accessor openStudent = 0;
-  @tracked accessor #view: View = "projector";
   lastHandOut?: { task: string; goal: Pick | null };
 
   constructor(readonly data: ClassData<StaffState>) {
     this.room = new Room(data);
-    this.viewer = new Viewer(this.room, true);
-    this.shared = data.role === "assistant" ? null : new SharedLab(this.room);
-    // A survival challenge needs its task and the chaos test.
-    const demoView = document.getElementById("class-goal") ? "workspace" : "lab";
-    this.#view = VIEWS.find((view) => location.hash === `#${view}`) ?? (data.state.demo ? demoView : "projector");
-    this.#resetStudents();
+    const shared = (this.shared = data.role === "assistant" ? null : new SharedLab(this.room));
+    this.viewer = new Viewer(
+      this.room,
+      true,
+      shared ? { lab: shared.session.lab, actions: shared.pictureActions } : undefined,
+    );
+    // The list opens while students arrive or work on their own. Otherwise, the picture needs its room.
+    computed(() => !this.room.state.started || this.room.state.mode === "own").subscribe(
+      (isAboutStudents) =>
+        (this.showsStudents = !shared || (isAboutStudents && !data.state.rehearsal && !phone.matches)),
+    );
   }
 
-  get view(): View {
-    if (!this.shared || this.room.mirror.overlay?.name === "test") return "projector";
-    return this.#view === "lab" && this.room.mirror.overlay ? "workspace" : this.#view;
+  /** Whether the console shows the projector's whole screen. Beside a tool or on a phone, only its picture has room. */
+  get hasBoard(): boolean {
+    const { shared, room } = this;
+    if (!shared) return true;
+    return !shared.presentation.tool && !shared.session.overlay && (!phone.matches || room.state.poster);
   }
 
   get lab(): Lab | null {
-    return this.view === "projector" ? this.viewer.lab : this.shared!.session.lab;
+    return this.shared?.session.lab ?? this.viewer.lab;
   }
 
   get title(): string {
@@ -79,21 +69,6 @@ export class Desk {
     return nextStep(this.room.state, this.isPaused);
   }
 
-  /** The URL keeps the view across reloads. */
-  show(view: View): void {
-    const { overlay } = this.room.mirror;
-    if (overlay && (view === "lab" || overlay.name === "test")) this.shared?.report({ overlay: null });
-    this.#view = view;
-    history.replaceState(null, "", `#${view}`);
-    this.#resetStudents();
-  }
-
-  /** The list starts open beside a scripted class's preview. A lab needs that room. */
-  #resetStudents(): void {
-    const { demo, rehearsal } = this.room.state;
-    this.showsStudents = !this.shared || (this.#view === "projector" && !demo && !rehearsal && !phone.matches);
-  }
-
   open(name: DialogName, student?: number): void {
     this.room.error = "";
     this.dialog = { name, student };
@@ -107,9 +82,8 @@ export class Desk {
       nextStep: { act },
     } = this;
     if (act === "wait" || act === "none" || room.isPending(act)) return;
-    if (act === "poster" && this.view === "projector") this.show("lab");
-    if (act === "end") this.open("end");
-    else if (act === "next") room.next();
+    if (act === "next") room.next();
+    else if (act === "together") room.act("mode", { mode: act });
     else
       room.act(
         act,

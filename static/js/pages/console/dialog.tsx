@@ -64,9 +64,13 @@ export function Dialog({ desk, title, confirm, onSubmit, children }: Props): VNo
   );
 }
 
+interface OptionProps {
+  value: string | number;
+  autofocus?: boolean;
+  children: ComponentChildren;
+}
+
 /** A button that submits its dialog in one click. */
-export const Option = ({ value, children }: { value: string | number; children: ComponentChildren }): VNode => (
-  <Button type="submit" formNoValidate value={String(value)}>
-    {children}
-  </Button>
+export const Option = ({ value, ...props }: OptionProps): VNode => (
+  <Button type="submit" formNoValidate value={String(value)} {...props} />
 );

@@ -2,7 +2,6 @@
 
 import { useSignal } from "@preact/signals";
 import type { FunctionComponent, VNode } from "preact";
-import { cueTitle } from "../../classroom/model/next-step.ts";
 import { NOTHING_SHOWN } from "../../classroom/model/screen.ts";
 import { firstParagraph } from "../../classroom/model/text.ts";
 import { Field } from "../../ui/field.tsx";
@@ -11,21 +10,11 @@ import { pressed } from "../../workspace/text/prose.tsx";
 import { AskDialog } from "./ask-dialog.tsx";
 import type { DeskProps, DialogName } from "./desk.ts";
 import { Dialog, Option } from "./dialog.tsx";
+import { GoToDialog } from "./go-to-dialog.tsx";
 import { HandOutFields } from "./hand-out-fields.tsx";
 import { ManifestDialog } from "./manifest-dialog.tsx";
 import { FaultDialog, HintDialog } from "./send-dialogs.tsx";
 import { describeBookmark } from "./timeline-marks.tsx";
-
-export function Unreachable({ command }: { command: string }): VNode {
-  return (
-    <p>
-      {t(
-        "This server only accepts connections from this computer, so students can’t join from their own devices. Stop it and restart it with this command:",
-      )}{" "}
-      <code>{command}</code>
-    </p>
-  );
-}
 
 function HandOutDialog({ desk }: DeskProps): VNode {
   const { room } = desk;
@@ -42,6 +31,7 @@ function HandOutDialog({ desk }: DeskProps): VNode {
     const handOut = isCopy ? desk.lastHandOut : alert;
     const hasStarted = await (handOut ? room.act("copy", handOut) : room.act("mode", { mode: "own" }));
     if (hasStarted) {
+      desk.shared!.session.tools.show("");
       desk.shared!.report(NOTHING_SHOWN);
       if (room.state.poster) room.act("poster", { on: false });
     }
@@ -72,55 +62,7 @@ const DIALOGS: Record<DialogName, FunctionComponent<DeskProps>> = {
   fault: FaultDialog,
   hint: HintDialog,
   manifest: ManifestDialog,
-  back: ({
-    desk,
-    desk: {
-      room,
-      room: { state },
-    },
-  }) => (
-    <Dialog
-      desk={desk}
-      title={t("Go back or replay")}
-      onSubmit={(_, cue) => room.act("go", { n: room.state.n, cue: Number(cue) })}
-    >
-      <p>{t("The shared lab returns to the start of the cue, and the cue runs again right away.")}</p>
-      <ol>
-        {state.cues
-          .filter(({ cue }) => cue <= state.cue.n && state.visited.includes(cue))
-          .reverse()
-          .map((each) => (
-            <li>
-              <span>{pressed(cueTitle(each))}</span>
-              <Option value={each.cue}>
-                {each.cue === state.cue.n ? t("Replay this cue") : t("Go back to this point")}
-              </Option>
-            </li>
-          ))}
-      </ol>
-    </Dialog>
-  ),
-  jump: ({
-    desk,
-    desk: {
-      room,
-      room: {
-        state: { jumps, cues },
-      },
-    },
-  }) => (
-    <Dialog desk={desk} title={t("Skip ahead")} onSubmit={(_, cue) => room.act("jump", { cue: Number(cue) })}>
-      <p>{t("These parts start with a fresh lab, so you can go straight to them.")}</p>
-      <ol>
-        {jumps.map(({ cue, is_challenge }) => (
-          <li>
-            <span>{pressed(cueTitle(cues[cue]))}</span>
-            <Option value={cue}>{is_challenge ? t("Go to the challenge") : t("Skip to this point")}</Option>
-          </li>
-        ))}
-      </ol>
-    </Dialog>
-  ),
+  goTo: GoToDialog,
   bookmarks: ({ desk, desk: { room } }) => (
     <Dialog desk={desk} title={t("Bookmarks")} onSubmit={(_, id) => room.act("revisit", { moment: Number(id) })}>
       <ol>
@@ -186,11 +128,6 @@ const DIALOGS: Record<DialogName, FunctionComponent<DeskProps>> = {
       onSubmit={() => room.act("remove", { member: dialog?.student })}
     >
       <p>{t("They won’t be able to rejoin with this code, but they’ll keep their lab.")}</p>
-    </Dialog>
-  ),
-  unreachable: ({ desk }) => (
-    <Dialog desk={desk} title={t("Other devices can’t connect")}>
-      <Unreachable command={desk.data.how} />
     </Dialog>
   ),
   end: ({

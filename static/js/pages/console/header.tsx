@@ -6,12 +6,10 @@ import { NOTHING_SHOWN, isShowingLab } from "../../classroom/model/screen.ts";
 import { formatCode } from "../../classroom/model/text.ts";
 import { HandIcon } from "../../classroom/parts/hand.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Tabs } from "../../ui/tabs.tsx";
 import { many, number, t } from "../../words.js";
 import styles from "./console.module.css";
-import type { DeskProps, View } from "./desk.ts";
+import type { DeskProps } from "./desk.ts";
 import { MoreMenu } from "./more-menu.tsx";
-import { usePauseButtons } from "./pause-buttons.tsx";
 import type { SharedLab } from "./shared-lab.ts";
 
 const exit = document.querySelector<HTMLAnchorElement>("#exit")!;
@@ -20,18 +18,8 @@ export function Header({ desk }: DeskProps): VNode {
   const {
     room,
     shared,
-    view,
     room: { state },
   } = desk;
-  const pauseButtons = usePauseButtons(desk);
-  // The lab has its own Pause button.
-  const shownPauses =
-    shared && (state.frozen || state.mode === "own" || (view === "projector" && state.next.do === "wait")) ? 1 : 0;
-  const tabs = [
-    { id: "lab", label: t("Lab") },
-    { id: "workspace", label: t("Workspace") },
-    { id: "projector", label: t("Projector") },
-  ];
   return (
     <header id="class-head" class={styles.header}>
       <a href={exit.href} aria-label={exit.text} title={exit.text}>
@@ -39,13 +27,8 @@ export function Header({ desk }: DeskProps): VNode {
       </a>
       <h1>{desk.title}</h1>
       {state.rehearsal ? <b class={styles.tag}>{t("Rehearsal")}</b> : <JoinCode desk={desk} />}
-      {shared ? (
-        <Tabs label={t("Console")} tabs={tabs} selected={view} onSelect={(id) => desk.show(id as View)} />
-      ) : (
-        <b class={styles.tag}>{t("Teaching assistant")}</b>
-      )}
+      {!shared && <b class={styles.tag}>{t("Teaching assistant")}</b>}
       <div class={styles.tools}>
-        {pauseButtons.slice(0, shownPauses)}
         {shared && state.started && (
           <>
             <ScreenButtons desk={desk} shared={shared} />
@@ -69,12 +52,7 @@ export function Header({ desk }: DeskProps): VNode {
           </>
         )}
         {!state.rehearsal && <StudentsButton desk={desk} />}
-        {!state.demo && (
-          <Button aria-pressed={desk.showsNotes} onClick={() => (desk.showsNotes = !desk.showsNotes)}>
-            {t("Notes")}
-          </Button>
-        )}
-        <MoreMenu desk={desk}>{pauseButtons.slice(shownPauses)}</MoreMenu>
+        <MoreMenu desk={desk} />
       </div>
     </header>
   );
@@ -102,22 +80,29 @@ function JoinCode({ desk }: DeskProps): VNode {
   );
 }
 
-/** Why?, and a way to end whatever the class sees that this view has no control for. */
+/** The ways out of whatever the class is in the middle of. */
 function ScreenButtons({
   desk: {
     room,
     room: { state, mirror },
-    view,
   },
   shared,
 }: DeskProps & { shared: SharedLab }): VNode {
-  const isStranded =
-    state.mode === "own" ||
-    mirror.highlight ||
-    (view === "lab" ? mirror.panel && !shared.presentation.tool : mirror.panel || mirror.why || view === "projector");
-  const subject = view === "lab" && !isVoting(state.question) && shared.whySubject;
+  const isCovered = mirror.highlight || mirror.overlay || (mirror.panel && !shared.presentation.tool);
+  const isInLab = state.mode === "own" && isShowingLab(mirror);
+
+  function uncover(): void {
+    shared.session.tools.show("");
+    shared.report({ ...NOTHING_SHOWN, past_by: "", ...(!isInLab && { close_up: mirror.close_up }) });
+  }
+
   return (
     <>
+      {state.frozen && (
+        <Button data-attention onClick={() => room.act("freeze", { on: false })}>
+          {t("Resume")}
+        </Button>
+      )}
       {state.lead && (
         <Button
           data-attention
@@ -127,19 +112,14 @@ function ScreenButtons({
           {t("Take back the shared lab")}
         </Button>
       )}
-      {state.recalled && state.demo && (
+      {state.recalled && (
         <Button data-attention onClick={() => room.act("recall", { question: null })}>
           {t("Hide answers")}
         </Button>
       )}
-      {isStranded && isShowingLab(mirror) && (
-        <Button look="plain" onClick={() => shared.report({ ...NOTHING_SHOWN, past_by: "" })}>
-          {state.mode === "own" ? t("Show progress") : t("Show only the diagram")}
-        </Button>
-      )}
-      {subject && (
-        <Button id="why" aria-pressed={Boolean(mirror.why)} onClick={() => shared.explain(mirror.why ? "" : subject)}>
-          {t("Why?")}
+      {(isCovered || isInLab) && (
+        <Button look="plain" onClick={uncover}>
+          {isInLab ? t("Show progress") : t("Show only the diagram")}
         </Button>
       )}
     </>

@@ -1,4 +1,4 @@
-// The instructor's console: Present, with the class's tools.
+// The instructor's console: the projector's picture with its levers, the next cue and the notes.
 
 import { computed } from "@preact/signals";
 import { secretOf } from "../../classroom/room.ts";
@@ -27,14 +27,6 @@ computed(() => room.connection === "gone" && !room.state.ended).subscribe((isGon
     );
 });
 
-// Present handles a remote's keys itself. The other views get them here.
-document.addEventListener("keydown", (event) => {
-  if (!desk.shared || desk.dialog || !(event.target as Element).matches("body, button, summary")) return;
-  if (event.key === "PageDown") room.next();
-  else if (event.key === "PageUp") room.goTo(room.state.cue.n - 1);
-  else return;
-  event.preventDefault();
-});
 addEventListener(
   "keydown",
   ({ key }) => {

@@ -17,7 +17,6 @@ export function ManifestDialog({ desk }: DeskProps): VNode {
       .then((response) => response.json())
       .catch(() => setFailed(true));
   useEffect(() => {
-    if (desk.view === "projector") desk.show("lab");
     load<Listing>("/teach/library/manifests").then(setListing);
   }, []);
 

@@ -1,17 +1,14 @@
-// A scripted class's clock, speaker notes and coming cues.
+// A scripted class's clock and speaker notes.
 
 import type { VNode } from "preact";
-import { cueTitle } from "../../classroom/model/next-step.ts";
 import { topicOf } from "../../classroom/model/screen.ts";
 import { hasText, localize } from "../../classroom/model/text.ts";
 import type { Room } from "../../classroom/room.ts";
 import type { Localized, StaffState } from "../../classroom/types.ts";
 import { number, t } from "../../words.js";
-import { pressed, written } from "../../workspace/text/prose.tsx";
+import { written } from "../../workspace/text/prose.tsx";
 import type { DeskProps } from "./desk.ts";
 import styles from "./prompter.module.css";
-
-const CUES_AHEAD = 3;
 
 /** The bar shows where the current cue is in the plan, and the tick shows the time. */
 export function ClassClock({ room }: { room: Room<StaffState> }): VNode {
@@ -35,11 +32,10 @@ export function ClassClock({ room }: { room: Room<StaffState> }): VNode {
 export function Notes({
   desk: {
     room: { state },
-    view,
-    showsNotes,
+    hasBoard,
   },
 }: DeskProps): VNode {
-  const { before, note, next, cue, cues, rehearsal } = state;
+  const { before, note, next, cue, rehearsal } = state;
   const card = (title: string, text?: Localized | null, tone?: string) =>
     hasText(text) && (
       <section aria-label={title} data-tone={tone}>
@@ -58,32 +54,12 @@ export function Notes({
   const onScreen = { stop: state.stop, text: cue.show, task: state.task, question: null, lobby: null, lab: null }[
     topicOf(state)
   ];
-  // The blue button describes the next cue.
-  const coming = cues.slice(cue.n + (next.do === "go" ? 2 : 1)).slice(0, CUES_AHEAD);
   return (
     <>
-      {/* The preview shows this text, but not to a screen reader. */}
-      {hasText(onScreen) && (
-        <div class={view === "projector" ? "unseen" : undefined}>{card(t("On screen"), onScreen)}</div>
-      )}
-      {showsNotes && (
-        <>
-          {running}
-          {current}
-          {card(nextTitle, next.note, running || current ? "later" : "note")}
-        </>
-      )}
-      {showsNotes && state.started && coming.length > 0 && (
-        <section class={styles.coming}>
-          <h2>{t("Coming up")}</h2>
-          {coming.map((each) => (
-            <p>
-              {each.minute !== null && <time>{t("{n} min", { n: each.minute })} · </time>}
-              {pressed(cueTitle(each))}
-            </p>
-          ))}
-        </section>
-      )}
+      {running}
+      {current}
+      {card(nextTitle, next.note, running || current ? "later" : "note")}
+      {!hasBoard && card(t("On screen"), onScreen)}
     </>
   );
 }

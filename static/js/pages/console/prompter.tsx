@@ -9,10 +9,12 @@ import { Button } from "../../ui/button.tsx";
 import { t } from "../../words.js";
 import { pressed } from "../../workspace/text/prose.tsx";
 import type { DeskProps } from "./desk.ts";
-import { Unreachable } from "./dialogs.tsx";
 import { ClassClock, Notes } from "./notes.tsx";
 import styles from "./prompter.module.css";
 import { QuestionCard } from "./question-card.tsx";
+
+/** The server writes it into the page of a survival challenge. */
+const survivalTask = document.getElementById("class-goal")?.innerHTML;
 
 export function Prompter({ desk }: DeskProps): VNode | null {
   const {
@@ -25,24 +27,22 @@ export function Prompter({ desk }: DeskProps): VNode | null {
     nextStep: { act },
   } = desk;
   const explanation = useExplanation(desk.viewer);
-  const hasExplanation = desk.view === "lab" && explanation;
-  if (act === "none" && state.mode !== "own" && !hasExplanation) return null;
+  const hasExplanation = !desk.hasBoard && explanation;
+  if (act === "none" && !survivalTask && !hasExplanation) return null;
   return (
     <section id="prompter" class={styles.prompter} aria-label={t("Class controls")}>
-      {state.started && !state.demo && <ClassClock room={room} />}
-      {shared && state.started && !state.demo && (
-        <p class={styles.moves}>
-          <Button aria-haspopup="dialog" onClick={() => desk.open("back")}>
-            {t("Go back or replay")}
-          </Button>
-          {state.jumps.length > 0 && (
-            <Button aria-haspopup="dialog" onClick={() => desk.open("jump")}>
-              {t("Skip ahead")}
+      {state.started && !state.demo && (
+        <header class={styles.place}>
+          <h2>{localize(state.cue.scene)}</h2>
+          <ClassClock room={room} />
+          {shared && (
+            <Button id="go-to" aria-haspopup="dialog" onClick={() => desk.open("goTo")}>
+              {state.scenes.length ? t("Scenes") : t("Go to…")}
             </Button>
           )}
-        </p>
+        </header>
       )}
-      <div key={state.cue.n} class={styles.cards} tabIndex={0} role="group" aria-label={t("Current cue")}>
+      <div key={state.cue.n} class={styles.cards} data-scrolls tabIndex={0} role="group" aria-label={t("Current cue")}>
         {hasExplanation && <section>{explanation}</section>}
         {shared && overlay?.name === "test" && (
           <Button onClick={() => shared.report({ overlay: { ...overlay, n: overlay.n + 1 } })}>
@@ -76,6 +76,12 @@ export function Prompter({ desk }: DeskProps): VNode | null {
           </section>
         )}
         {!state.demo && <Notes desk={desk} />}
+        {shared && survivalTask && !state.poster && (
+          <>
+            <Button onClick={() => shared.session.showOverlay({ name: "chaos" })}>{t("Chaos test")}</Button>
+            <section class={styles.task} dangerouslySetInnerHTML={{ __html: survivalTask }} />
+          </>
+        )}
       </div>
       {shared && act !== "none" && <NextButton desk={desk} />}
     </section>
@@ -88,7 +94,7 @@ function Setup({ desk: { data, room } }: DeskProps): VNode {
       <section>
         <h2>{t("Projector setup")}</h2>
         <p>{t("Open the projector window and drag it to the classroom screen. It follows what you do here.")}</p>
-        <a href={room.state.projector} target="_blank" rel="noopener">
+        <a class={styles.projector} href={room.state.projector} target="_blank" rel="noopener">
           {t("Open projector")}
         </a>
       </section>
@@ -100,7 +106,12 @@ function Setup({ desk: { data, room } }: DeskProps): VNode {
       ) : (
         <section data-tone="warning">
           <h2>{t("Other devices can’t connect")}</h2>
-          <Unreachable command={data.how} />
+          <p>
+            {t(
+              "This server only accepts connections from this computer, so students can’t join from their own devices. Stop it and restart it with this command:",
+            )}{" "}
+            <code>{data.how}</code>
+          </p>
         </section>
       )}
     </>
@@ -112,7 +123,7 @@ function NextButton({ desk }: DeskProps): VNode {
   const {
     room,
     room: {
-      state: { cue, skipping },
+      state: { cue, skipping, next, question, rehearsal },
     },
     nextStep: { when, about, label, act },
   } = desk;
@@ -125,6 +136,11 @@ function NextButton({ desk }: DeskProps): VNode {
       {act === "skip" && skipping && cue.n + 1 < cue.of && (
         <Button look="plain" onClick={() => room.goTo(cue.n + 1)}>
           {t("Go to next cue")}
+        </Button>
+      )}
+      {act === "wait" && next.do === "end" && !question && (
+        <Button aria-haspopup="dialog" onClick={() => desk.open("end")}>
+          {rehearsal ? t("End rehearsal") : t("End class")}
         </Button>
       )}
       {act === "skip" ? (

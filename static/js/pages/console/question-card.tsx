@@ -12,7 +12,7 @@ import { UNKNOWN } from "../../workspace/text/sentences.ts";
 import type { DeskProps } from "./desk.ts";
 import styles from "./prompter.module.css";
 
-export function QuestionCard({ desk, question }: DeskProps & { question: Question }): VNode | null {
+export function QuestionCard({ desk, question }: DeskProps & { question: Question }): VNode {
   const {
     room,
     room: { state },
@@ -20,9 +20,9 @@ export function QuestionCard({ desk, question }: DeskProps & { question: Questio
   } = desk;
   const isOpen = question.stage === "asking";
   const needsOutcome = isRevealed(question) && isImprovised(question) && !isChart(question);
-  // The preview already has the question, and the votes once they're public.
-  const isInPreview = desk.view === "projector";
-  if (isInPreview && isRevealed(question) && !isImprovised(question)) return null;
+  // The board already has the question, and the votes once they're public.
+  const { hasBoard } = desk;
+  const hasAnswers = !hasBoard || needsOutcome || !(isOpen || isRevealed(question));
   const correct = isRevealed(question) ? question.came : !isOpen && state.right;
   const answers = answersOf(question)
     .filter(({ letter }) => !isOpen || letter !== UNKNOWN)
@@ -53,7 +53,7 @@ export function QuestionCard({ desk, question }: DeskProps & { question: Questio
     });
   return (
     <section id="question">
-      {!isInPreview && (
+      {!hasBoard && (
         <p class={styles.question}>
           {written(localize(question.text)?.at(-1) ?? [], state.values, state.cue.step, {})}
         </p>
@@ -62,8 +62,8 @@ export function QuestionCard({ desk, question }: DeskProps & { question: Questio
         <h2>{question.round > 1 ? t("Second vote (only you see this)") : t("First vote (only you see this)")}</h2>
       )}
       {needsOutcome && !state.experiment && <h2>{t("Choose the answer to mark as correct.")}</h2>}
-      {question.took !== null && <b>{t("It took {span}.", { span: lasting(question.took * 1000) })}</b>}
-      {!((isOpen || isChart(question)) && isInPreview) && answers}
+      {question.took !== null && !hasBoard && <b>{t("It took {span}.", { span: lasting(question.took * 1000) })}</b>}
+      {hasAnswers && answers}
       {state.next.do === "talk" && <p>{t("Between 35% and 70% got it right, so this is a good time to discuss.")}</p>}
       <div class={styles.row}>
         {isOpen && (
@@ -80,9 +80,9 @@ export function QuestionCard({ desk, question }: DeskProps & { question: Questio
         {state.next.do === "talk" && (
           <Button onClick={() => room.act("show")}>{t("Skip discussion and show answers")}</Button>
         )}
-        {(needsOutcome || isChart(question)) && act !== "dismiss" && (
+        {!isOpen && act !== "dismiss" && (
           <Button onClick={() => room.act("dismiss")}>
-            {question.came ? t("Dismiss question") : t("Dismiss without scoring")}
+            {needsOutcome && !question.came ? t("Dismiss without scoring") : t("Dismiss question")}
           </Button>
         )}
         {needsOutcome && desk.isPaused && act !== "run" && (

@@ -2,7 +2,6 @@
 
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import type { Reason } from "../../core/lab.ts";
 import { Field } from "../../ui/field.tsx";
 import { because, t } from "../../words.js";
 import type { DeskProps } from "./desk.ts";
@@ -19,7 +18,7 @@ const recipientsOf = (form: FormData) =>
 
 function Recipients({ desk, needsLab = false }: DeskProps & { needsLab?: boolean }): VNode {
   const chosen = desk.dialog?.student;
-  const [to, setTo] = useState(chosen ? "some" : needsLab ? "shared" : "all");
+  const [to, setTo] = useState(chosen ? "some" : "all");
   const students = [...desk.room.students.values()].filter(({ lab }) => lab || !needsLab);
   const radio = (value: string, label: string) => (
     <label>
@@ -30,8 +29,7 @@ function Recipients({ desk, needsLab = false }: DeskProps & { needsLab?: boolean
     <>
       <fieldset>
         <legend>{t("Send to")}</legend>
-        {needsLab && radio("shared", t("Shared lab"))}
-        {(!needsLab || students.length > 0) && radio("all", t("Everyone"))}
+        {radio("all", t("Everyone"))}
         {students.length > 0 && radio("some", t("Selected students"))}
       </fieldset>
       {to === "some" && (
@@ -81,26 +79,14 @@ export function FaultDialog({ desk }: DeskProps): VNode {
       .flatMap((order) => [order.node, order.a, order.b])
       .find((name) => name && !name.includes("/") && !(name in machines));
     const problem = (!waits && stderr?.trim()) || (node && because({ key: "machine-unknown", params: { node } }));
-    if (problem && (to === "shared" || refusedLine.current !== line)) {
-      refusedLine.current = line;
-      room.showError(
-        to === "shared" ? problem : `${problem} ${t("To run it in the students’ labs anyway, submit it again.")}`,
-      );
-      return false;
-    }
-    // While all labs are paused, the shared lab only takes commands from the class.
-    if (to !== "shared" || !orders.length || room.state.frozen) return room.act("fault", { line, to });
-    try {
-      for (const order of orders) await lab.enter(order);
-      return true;
-    } catch (refusal) {
-      room.showError(because((refusal as { reason: Reason }).reason));
-      return false;
-    }
+    if (!problem || refusedLine.current === line) return room.act("fault", { line, to });
+    refusedLine.current = line;
+    room.showError(`${problem} ${t("To run it in the students’ labs anyway, submit it again.")}`);
+    return false;
   }
 
   return (
-    <Dialog desk={desk} title={t("Break something")} confirm={t("Run it")} onSubmit={inject}>
+    <Dialog desk={desk} title={t("Break students’ labs")} confirm={t("Run it")} onSubmit={inject}>
       <Field label={t("Fault or command to run")}>
         <input name="line" required autocomplete="off" maxLength={200} list="faults" placeholder="power-off worker-3" />
       </Field>

@@ -120,8 +120,6 @@ function describeActivity({ last, failing, challenge }: Student): string {
 function Actions({ desk, student: { id: member, lab, help, hand, has_test, challenge, alert } }: Props): VNode {
   const { room } = desk;
   const action = (name: string, label: string) => <Button onClick={() => room.act(name, { member })}>{label}</Button>;
-  const runChaosTest = async () =>
-    (await room.act("test-design", { member })) && desk.view === "projector" && desk.show("workspace");
   return (
     <PostForm class={styles.buttons} action={`/class/${desk.data.id}/look/${member}`} target="_blank">
       {lab && <Button type="submit">{t("View lab")}</Button>}
@@ -136,9 +134,7 @@ function Actions({ desk, student: { id: member, lab, help, hand, has_test, chall
           {room.state.started &&
             (has_test
               ? action("show-test", t("Play their test on the projector"))
-              : lab &&
-                !challenge &&
-                !alert && <Button onClick={runChaosTest}>{t("Chaos test on the projector")}</Button>)}
+              : lab && !challenge && !alert && action("test-design", t("Chaos test on the projector")))}
           {room.state.lead?.id === member ? (
             <Button onClick={() => room.act("lead", { member: null })}>{t("Take back the shared lab")}</Button>
           ) : (

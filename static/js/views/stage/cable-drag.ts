@@ -16,6 +16,8 @@ export function dragCable(start: PointerEvent, layer: HTMLElement, store: Pictur
   if (!from || start.button !== 0 || start.pointerType === "touch" || !store.mayCommand) return;
   const line = Object.assign(document.createElement("i"), { className: styles.dragged });
   const origin = layer.getBoundingClientRect();
+  // A class's console scales its picture.
+  const scale = origin.width / layer.offsetWidth;
   const listeners = new AbortController();
   const verbFor = (to?: string) => (!to || to === from ? "" : linkOf(store, from, to) ? "heal" : "cut");
 
@@ -24,9 +26,9 @@ export function dragCable(start: PointerEvent, layer: HTMLElement, store: Pictur
     if (!line.isConnected && Math.hypot(dx, dy) >= DRAG_PX) layer.append(line);
     line.dataset.verb = verbFor(machineAt(event));
     Object.assign(line.style, {
-      left: `${start.clientX - origin.left}px`,
-      top: `${start.clientY - origin.top}px`,
-      width: `${Math.hypot(dx, dy)}px`,
+      left: `${(start.clientX - origin.left) / scale}px`,
+      top: `${(start.clientY - origin.top) / scale}px`,
+      width: `${Math.hypot(dx, dy) / scale}px`,
       rotate: `${Math.atan2(dy, dx)}rad`,
     });
   }

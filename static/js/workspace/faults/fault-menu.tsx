@@ -74,7 +74,7 @@ function Choices({ session }: { session: LabSession }): VNode {
   function run({ commands, scaleUp }: Fault): void {
     if (scaleUp) storage.setItem(scaleUpKey, JSON.stringify(scaleUp));
     for (const command of commands) session.actions.command(command, PLACE);
-    if (!store.isPlaying && KUBECTL_VERBS.includes(commands[0].do))
+    if (!store.isPlaying && !session.isPresented && KUBECTL_VERBS.includes(commands[0].do))
       say(t("The lab is paused. Press Play to continue."));
   }
 

@@ -13,7 +13,6 @@ import { Inspector } from "../inspector/inspector.tsx";
 import { Charts } from "../charts/charts.tsx";
 import { ChaosView, TraceView } from "../overlays.ts";
 import { Clients } from "../time/clients.tsx";
-import type { TimelineLayer } from "../time/timeline.tsx";
 import type { Panel, ToolArea, WorkspaceProps } from "../workspace.tsx";
 import { AppsTools } from "./apps-tools.tsx";
 import { BottomBar, PastNotice } from "./bottom-bar.tsx";
@@ -31,7 +30,6 @@ interface Options {
   mentioned?: string[];
   /** More buttons for the bar above the picture. */
   buttons?: ComponentChildren;
-  timelineLayer?: TimelineLayer;
   hasChaosTest?: boolean;
   /** Adds the Trace view, What if, and the caption's link to the story. */
   hasHistory?: boolean;
@@ -39,7 +37,7 @@ interface Options {
 
 export function labAreas(
   session: LabSession,
-  { panels: [first, ...others], explains = true, mentioned, buttons, timelineLayer, hasChaosTest, hasHistory }: Options,
+  { panels: [first, ...others], explains = true, mentioned, buttons, hasChaosTest, hasHistory }: Options,
 ): Required<WorkspaceProps> {
   const {
     lab,
@@ -85,8 +83,7 @@ export function labAreas(
   const mayFloat = session.hasSidePanel && wanted === "inspector" && !tools.shown && !session.overlay;
   const hasWhatIf = Boolean(hasHistory) && store.mayEver;
   const replayBar = session.loop?.narrator?.bar();
-  const footer =
-    store.loaded && (replayBar || <BottomBar session={session} hasWhatIf={hasWhatIf} layer={timelineLayer} />);
+  const footer = store.loaded && (replayBar || <BottomBar session={session} hasWhatIf={hasWhatIf} />);
   return {
     guide: {
       panels,
@@ -149,7 +146,7 @@ export function sidePanelOf(session: LabSession, { guide, tools }: Required<Work
   };
 }
 
-function OverlayView({ session, overlay }: { session: LabSession; overlay: Overlay }): VNode {
+export function OverlayView({ session, overlay }: { session: LabSession; overlay: Overlay }): VNode {
   const { store } = session.lab;
   const change = (state: object) => session.showOverlay({ ...state, name: overlay.name });
   return overlay.name === "trace" ? (

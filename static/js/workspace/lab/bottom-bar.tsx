@@ -1,6 +1,6 @@
 // The row below a lab's picture: its time, and the buttons that break things, add things and open the side panel.
 
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { type Pace, hasServers } from "../../core/lab.ts";
 import { Live } from "../../core/signals.ts";
 import { Outcome } from "../../cluster/outcome.tsx";
@@ -28,7 +28,13 @@ interface Props {
   hasWhatIf: boolean;
 }
 
-export function BottomBar({ session, hasWhatIf, layer }: Props & { layer?: TimelineLayer }): VNode {
+interface BarProps extends Props {
+  layer?: TimelineLayer;
+  /** A class's console has its own buttons instead of Add, which needs the inspector. */
+  children?: ComponentChildren;
+}
+
+export function BottomBar({ session, hasWhatIf, layer, children }: BarProps): VNode {
   const {
     lab: { store },
     actions,
@@ -52,7 +58,7 @@ export function BottomBar({ session, hasWhatIf, layer }: Props & { layer?: Timel
           </div>
           {store.pace && <SpeedMenu session={session} pace={store.pace} />}
           {session.loop?.narrator?.button?.() ?? (hasWhatIf && <FaultMenu session={session} />)}
-          {store.mayEver && !hasServers(store) && <AddMenu session={session} />}
+          {children ?? (store.mayEver && !hasServers(store) && <AddMenu session={session} />)}
         </>
       )}
       {session.hasSidePanel && (

@@ -1,6 +1,6 @@
 // The workspace of a lab without a task. It adds the story to the panels.
 
-import type { ComponentChildren, VNode } from "preact";
+import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { phone } from "../../core/screen.ts";
 import { storage } from "../../storage.js";
@@ -8,22 +8,13 @@ import { IconButton } from "../../ui/button.tsx";
 import { t } from "../../words.js";
 import { StoryContext } from "../story/object-why.tsx";
 import { Story } from "../story/story.tsx";
-import type { TimelineLayer } from "../time/timeline.tsx";
 import { type Panel, Workspace } from "../workspace.tsx";
 import { labAreas, sidePanelOf } from "./areas.tsx";
 import styles from "./lab.module.css";
 import type { LabSession } from "./session.ts";
 import { header } from "./view-bar.tsx";
 
-export function FreeLab({
-  session,
-  buttons,
-  timelineLayer,
-}: {
-  session: LabSession;
-  buttons?: ComponentChildren;
-  timelineLayer?: TimelineLayer;
-}): VNode {
+export function FreeLab({ session }: { session: LabSession }): VNode {
   const { store } = session.lab;
   const events = store.loaded && <Story session={session}>{!store.clocks && <Suggestion session={session} />}</Story>;
   const panels: Panel[] = [{ id: "story", label: t("Story"), content: events }];
@@ -35,8 +26,8 @@ export function FreeLab({
       content: <div class={styles.goal} data-scrolls tabIndex={0} dangerouslySetInnerHTML={{ __html: goal }} />,
     });
   // "Break something" opens the chaos test. Viewers don't have that menu, and a class's tasks refer to the tab.
-  const hasChaosTest = session.overlay?.name === "chaos" || !store.mayEver || session.isPresented || Boolean(goal);
-  const areas = labAreas(session, { panels, buttons, timelineLayer, hasChaosTest, hasHistory: true });
+  const hasChaosTest = session.overlay?.name === "chaos" || !store.mayEver || Boolean(goal);
+  const areas = labAreas(session, { panels, hasChaosTest, hasHistory: true });
   const { guide, tools, picture } = areas;
   return (
     <StoryContext.Provider value={session}>

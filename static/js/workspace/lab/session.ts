@@ -192,7 +192,7 @@ export class LabSession {
   get testsEditor(): boolean {
     const { store } = this.lab;
     const rows = [...Object.values(store.table("workload")), ...Object.values(store.table("pod"))];
-    return this.hasSidePanel && !this.isPresented && rows.every((row) => row.system);
+    return this.hasSidePanel && rows.every((row) => row.system);
   }
 
   /** Open the chaos test beside the manifest that it will start from. */

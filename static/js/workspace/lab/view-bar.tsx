@@ -55,7 +55,7 @@ export function ViewBar({ session, explains, overlays, children }: Props): VNode
   const layers = !session.overlay && (
     <>
       <Button look="plain" id="show-charts" aria-pressed={session.hasCharts} onClick={() => session.toggleCharts()}>
-        {session.isPresented && session.hasCharts ? t("Charts (only you)") : t("Charts")}
+        {t("Charts")}
       </Button>
       {isCluster && (
         <Button look="plain" id="system" aria-pressed={store.showSystem} onClick={actions.toggleSystem}>

@@ -12,12 +12,14 @@ export interface Controls {
   onBack(): void;
   onForward(): void;
   onUndo?(): void;
+  onBlank?(): void;
   onExit?(): void;
 }
 
 type Action = (() => void) | undefined;
 
-const FIELDS = "input, textarea, select, dialog, #editor";
+/** A lever is a group of radio buttons, and the remote has to work after a pull. */
+const FIELDS = "input:not([type=radio]), textarea, select, dialog, #editor";
 
 /** Close one thing, starting with the innermost. */
 function closeOne({ presentation, onExit }: Controls, target: HTMLElement): void {
@@ -34,16 +36,12 @@ function closeOne({ presentation, onExit }: Controls, target: HTMLElement): void
 
 function shortcutOf(controls: Controls, key: string, target: HTMLElement): Action {
   const { presentation } = controls;
-  const [pause, blank, remove] = [
-    () => presentation.togglePause(),
-    () => (presentation.isBlank = true),
-    () => deleteSelectedPod(presentation),
-  ];
+  const [pause, remove] = [() => presentation.togglePause(), () => deleteSelectedPod(presentation)];
   const shortcuts: Record<string, Action> = {
     " ": pause,
     p: pause,
-    b: blank,
-    ".": blank,
+    b: controls.onBlank,
+    ".": controls.onBlank,
     Delete: remove,
     Backspace: remove,
     z: controls.onUndo,
@@ -63,7 +61,7 @@ function shortcutOf(controls: Controls, key: string, target: HTMLElement): Actio
 
 /** Whether the focused element needs a key. In the picture, Space still pauses, because Enter presses the buttons. */
 function isTaken(key: string, target: HTMLElement): boolean {
-  if (key.startsWith("Arrow")) return Boolean(target.closest("#picture, [role=slider], [role=tab]"));
+  if (key.startsWith("Arrow")) return Boolean(target.closest("#picture, [role=slider], [role=tab], [data-scrolls]"));
   return (
     Boolean(target.closest("button, a, summary")) && (key === "Enter" || (key === " " && !target.closest("#picture")))
   );
@@ -92,6 +90,13 @@ function actionOf(controls: Controls, key: string, target: HTMLElement): Action 
     return () => presentation.toggleTerminal();
   // A remote keeps working, unless the command line covers the picture and its keys are needed for scrolling.
   return key.startsWith("Page") && !presentation.isExpanded ? shortcutOf(controls, key, target) : undefined;
+}
+
+/** A clicked button doesn't keep the focus, or the remote's next key would go to that button. */
+export function dropFocus(event: MouseEvent): void {
+  if ((event.target as Element).closest("input, textarea, select, dialog, #terminal, #editor")) return;
+  event.preventDefault();
+  (document.activeElement as HTMLElement | null)?.blur();
 }
 
 export function useKeys(controls: Controls): void {

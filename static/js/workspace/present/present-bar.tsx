@@ -8,16 +8,13 @@ import { speedWord } from "../../core/speed.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { clock, t } from "../../words.js";
 import { PlayButton, pastSentence } from "../time/time-bar.tsx";
-import { Timeline, type TimelineLayer } from "../time/timeline.tsx";
+import { Timeline } from "../time/timeline.tsx";
 import { describeEvent } from "./describe-event.ts";
 import type { Controls } from "./keys.ts";
 import styles from "./present.module.css";
 
 export interface BarProps extends Controls {
   nextLabel?: string;
-  /** False leaves out Back and Next, for a page that has its own. */
-  hasStepButtons?: boolean;
-  timelineLayer?: TimelineLayer;
   /** More buttons for the toolbar. */
   children?: ComponentChildren;
 }
@@ -35,7 +32,6 @@ export function PresentBar(props: BarProps): VNode {
     onBack,
     onForward,
     nextLabel,
-    timelineLayer,
   } = props;
   return (
     <section class={styles.bar} aria-label={t("Lab time")} data-time data-past={store.isPast || undefined}>
@@ -47,14 +43,14 @@ export function PresentBar(props: BarProps): VNode {
         <Live draw={() => speedOf(store)} />
       </span>
       <div class={styles.track} inert={!hasControls}>
-        <Timeline store={store} actions={actions} layer={timelineLayer} />
+        <Timeline store={store} actions={actions} />
       </div>
       {hasControls && <Toolbar {...props} />}
       <p class={styles.event} data-announce>
         <Live draw={() => describePast(store)} />
       </p>
       {props.presentation.session.loop?.narrator?.button?.()}
-      {hasControls && props.hasStepButtons !== false && (
+      {hasControls && (
         <>
           <Button onClick={() => onBack()}>{t("Back")}</Button>
           <Button look="filled" disabled={!mayChange && !store.isPast} onClick={() => onForward()}>

@@ -7,7 +7,7 @@ import { IconButton } from "../../ui/button.tsx";
 import { mount } from "../../ui/mount.ts";
 import { ClusterPicture } from "../../views/cluster-picture.tsx";
 import { t } from "../../words.js";
-import { useKeys } from "./keys.ts";
+import { dropFocus, useKeys } from "./keys.ts";
 import { PodMenu } from "./pod-menu.tsx";
 import { type BarProps, PresentBar } from "./present-bar.tsx";
 import styles from "./present.module.css";
@@ -16,8 +16,6 @@ import type { Presentation } from "./presentation.ts";
 /** Without `onBack` and `onForward`, the remote steps through the lab's events. */
 export interface PresentProps extends Partial<BarProps> {
   presentation: Presentation;
-  /** Hides the forecasts, whatever the switch says. */
-  isQuestionOpen?: boolean;
 }
 
 export function Present(props: PresentProps): VNode {
@@ -32,8 +30,7 @@ export function Present(props: PresentProps): VNode {
     },
     tool,
   } = presentation;
-  const controls = { ...props, onBack, onForward };
-  const hidesForecasts = props.isQuestionOpen || !presentation.showsForecasts;
+  const controls = { ...props, onBack, onForward, onBlank: () => (presentation.isBlank = true) };
   const wake = () => presentation.wake();
   useLayoutEffect(() => presentation.start(), [presentation]);
   useKeys(controls);
@@ -55,7 +52,7 @@ export function Present(props: PresentProps): VNode {
               stage={loop && presentation.hasControls ? presentation.session.narration : undefined}
               view={view}
               isProjected
-              hidesForecasts={hidesForecasts}
+              hidesForecasts={!presentation.showsForecasts}
             />
           </div>
           <PodMenu presentation={presentation} />
@@ -94,11 +91,4 @@ function Tool({ presentation }: { presentation: Presentation }): VNode {
       {!isEditor && <IconButton icon="expand" label={t("Expand")} aria-pressed={isExpanded} onClick={toggle} />}
     </div>
   );
-}
-
-/** A clicked button doesn't keep the focus, or the remote's next key would go to that button. */
-function dropFocus(event: MouseEvent): void {
-  if ((event.target as Element).closest("input, textarea, select, dialog, #terminal, #editor")) return;
-  event.preventDefault();
-  (document.activeElement as HTMLElement | null)?.blur();
 }

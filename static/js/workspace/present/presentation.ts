@@ -18,7 +18,7 @@ export class Presentation {
   @tracked accessor showsForecasts = wantsForecasts();
   @tracked accessor isBlank = false;
   /** What's open below the picture. A command such as `kubectl edit` opens the editor. */
-  @tracked accessor tool: "" | "terminal" | "editor" = "";
+  @tracked accessor tool = "";
   /** Whether the command line covers the picture, for long output. */
   @tracked accessor isExpanded = false;
   /** Whether the pointer has just moved, which brings up the toolbar. */

@@ -137,6 +137,45 @@ def test_the_remote_runs_the_lab_after_a_question_and_dismisses_only_a_scored_on
     assert hall.state()["question"] is None
 
 
+@pytest.mark.parametrize("presses", range(4))
+def test_a_sheets_last_question_can_be_dismissed_at_any_stage_and_keeps_its_votes(presses):
+    hall = Hall("cue\nask Will it work?\nanswer a Yes\nanswer b No\nright a\n")
+    asked = hall.state()["question"]
+    # A split vote leads to a discussion.
+    for name, choice in (("Mina", "a"), ("Sam", "b")):
+        hall.do("vote", hall.join(name), question=asked["id"], round=1, choice=choice)
+    for _ in range(presses):
+        hall.do("next")
+
+    assert not hall.do("dismiss")
+    assert hall.state()["question"] is None
+    assert hall.room.questions.get().votes.count() == 2
+
+
+def test_after_the_last_cue_the_remote_finishes_a_question_and_a_hand_out_but_not_the_class():
+    hall = Hall("cue\nask Will it work?\nanswer a Yes\nanswer b No\nright a\n")
+    answer_and_reveal(hall, hall.join("Mina"), "a")
+    hall.do("next")
+    assert hall.state()["question"] is None
+
+    hall.do("copy")
+    hall.do("next")
+    hall.do("next")
+    assert (hall.state()["mode"], hall.state()["ended"]) == ("together", False)
+
+
+def test_a_new_scene_brings_everyone_back():
+    hall = Hall("scene a\ntitle A\ncue\nshow One\nscene b\ntitle B\ncue\nshow Two\n")
+    hall.do("copy")
+    hall.do("jump", cue=1)
+    assert hall.state()["mode"] == "together"
+
+
+def test_a_hidden_command_does_not_describe_the_next_cue():
+    hall = Hall("cue\nshow Hi\ncue\noutput hide\nkubectl delete pod report\n")
+    assert "kubectl" not in str(hall.state()["next"])
+
+
 def test_a_bookmark_can_be_revisited_twice_and_is_deleted_with_the_class():
     hall = Hall()
     hall.do("fault", line="power-off worker-1", to="shared")
