@@ -33,7 +33,7 @@ export function Prompter({ desk }: DeskProps): VNode | null {
     <section id="prompter" class={styles.prompter} aria-label={t("Class controls")}>
       {state.started && !state.demo && (
         <header class={styles.place}>
-          <h2>{localize(state.cue.scene)}</h2>
+          {state.cue.scene && <h2>{localize(state.cue.scene)}</h2>}
           <ClassClock room={room} />
           {shared && (
             <Button id="go-to" aria-haspopup="dialog" onClick={() => desk.open("goTo")}>
