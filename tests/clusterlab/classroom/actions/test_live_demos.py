@@ -99,10 +99,10 @@ def test_a_dismissed_question_leaves_the_screens_and_keeps_its_votes():
     hall = Hall()
     student = hall.join("Mina")
     hall.do("ask", text="Ready?", answers=["Yes", "No"])
-    assert hall.do("dismiss") == "class-went-on"
     answer_and_reveal(hall, student, "a")
 
     assert not hall.do("dismiss")
+    assert hall.do("dismiss") == "class-went-on"
     assert hall.state(LEARNER)["question"] is None
     assert hall.room.questions.get().votes.count() == 1
 
