@@ -51,6 +51,7 @@ steps:
         narrow: '["bike", "hat"].filter(p, request("http://shop.local/cart/win/" + p).pod.startsWith("page-")).size() == 1'
         taken: '["shop.local/", "shop.local/cart"].exists(p, p in ingress("prize").paths)'
         split: 'ingress("prize").paths.exists(p, ["bike", "hat"].exists(link, ("shop.local/cart/win/" + link).startsWith(p) && !("shop.local/cart/win/" + link + "/").startsWith(p + "/") && !p.endsWith("/")))'
+        slash: 'ingress("prize").paths.exists(p, !p.startsWith("shop.local/"))'
         missed: 'ingress("prize").exists && !request("http://shop.local/cart/win/bike").pod.startsWith("page-")'
       progress: [narrow]
       solution: [*prefix]
@@ -60,6 +61,7 @@ steps:
         narrow: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/win/bike*=page:80"]
         taken: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart*=page:80"]
         split: [kubectl create ingress prize --class=nginx "--rule=shop.local/cart/wi*=page:80"]
+        slash: [kubectl create ingress prize --class=nginx "--rule=shop.localcart/win*=page:80"]
         missed: [kubectl create ingress prize --class=nginx "--rule=shop.local/win*=page:80"]
     after: {}
 

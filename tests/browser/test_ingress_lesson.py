@@ -53,12 +53,12 @@ def test_a_failed_challenge_replays_the_address_that_fails(
 ) -> None:
     visitor = visit()
     page = visitor.open_challenge("the-way-in-from-outside")
-    host = page.locator("[data-check=site] code").first.inner_text()
-    address = host + page.locator("[data-check=api] code").first.inner_text()
-    port = page.locator("#place [data-kind=Service] code").last.inner_text()
+    host = page.locator("#column code", has_text=".local").first.inner_text()
+    address = host + page.locator("#column code", has_text="/").first.inner_text()
+    port = page.locator("#place [data-kind=Service]").last.inner_text().partition(":")[2].strip()
     page.get_by_role("tab", name="Terminal").click()
     visitor.enter_command(
-        f"kubectl create ingress store '--rule={host}/*=site:80' '--rule={address}{rule}=api{port}'"
+        f"kubectl create ingress store '--rule={host}/*=site:80' '--rule={address}{rule}=api:{port}'"
     )
     visitor.wait_for_output("store created")
 

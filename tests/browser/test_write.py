@@ -110,6 +110,21 @@ def test_a_phones_lever_applies_each_choice_and_keeps_the_picture(visit: Visit) 
     expect(learner.column.get_by_role("blockquote")).to_contain_text("fit on my flyers")
 
 
+def test_a_phones_challenge_keeps_its_choices_across_a_reload(visit: Visit) -> None:
+    page = visit(**PHONE).open_challenge("the-way-in-from-outside")
+    file = page.get_by_role("list", name="ingress.yaml")
+    for left in range(5, -1, -1):
+        page.get_by_role("group", name="Pieces").get_by_role("button").first.tap()
+        expect(file.get_by_text("___")).to_have_count(left)
+    chosen = file.get_by_role("button").all_text_contents()
+    page.get_by_role("button", name="Test my solution").tap()
+    expect(page.locator("[data-passed=false]").first).to_be_attached()
+
+    page.reload()
+
+    expect(file.get_by_role("button")).to_have_text(chosen)
+
+
 def test_a_phones_challenge_opens_with_its_lever_or_its_controls(visit: Visit) -> None:
     visitor = visit(**PHONE)
     page = visitor.open_challenge("the-way-in-from-outside")

@@ -56,7 +56,11 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
   const door = describeDoor(store, visit && !visit.page?.stopped_by ? visit.url : null);
   const { winner } = door;
   const named = words.filter((word) => !OPTIONS.includes(word) && !/[:=]/.test(word)).map((name) => `default/${name}`);
-  const rules = door.rules.filter((rule) => rule === winner || !named.length || named.includes(rule.serviceKey));
+  // A rule for the customer's own address matters, wherever it leads.
+  const isNear = ({ host, path }: Rule) => host === visit?.url?.hostname && visit.url.pathname.startsWith(path);
+  const rules = door.rules.filter(
+    (rule) => rule === winner || !named.length || named.includes(rule.serviceKey) || isNear(rule),
+  );
   const unrouted = named.filter((key) => !rules.some(({ serviceKey }) => serviceKey === key));
   const call = useCall(optionOf(words, "from"), named[0] ?? rules[0]?.serviceKey ?? "");
   const certificate = optionOf(words, "tls");

@@ -215,7 +215,7 @@ function Tickets({ count }: { count: number }): VNode {
     <p class={styles.tickets} data-tickets>
       {numbers.map((n) => (
         <span key={n} data-winning={n === WINNING_TICKET || undefined}>
-          {n <= count && <b>{n}</b>}
+          {n <= count && <b>{n > WINNING_TICKET + 1 ? `…${n}` : n}</b>}
         </span>
       ))}
       {count >= WINNING_TICKET && <Glyph name="bicycle" label={t("Bicycle")} />}

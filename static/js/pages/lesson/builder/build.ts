@@ -119,13 +119,16 @@ export class Build {
     this.#progress = { ...progress, picks: { ...progress.picks, [this.#partKey]: picks } };
   }
 
-  /** Show the choices that a step's file was left with, as after a reload. */
+  /** Show the choices that a file was left with, as after a reload. */
   resume(): void {
     const { file } = this;
     const { challenge, dock } = this.player;
-    if (!file || challenge || this.picks.length || dock.files.target.name !== file.name) return;
+    if (!file || this.picks.length || dock.files.target.name !== file.name) return;
     const picks = picksIn(file, dock.files.text);
-    if (picks && dock.files.text !== fileText(file, [])) this.pick(picks);
+    if (!picks || dock.files.text === fileText(file, [])) return;
+    this.pick(picks);
+    // Otherwise a test would wait for these choices to be sent again.
+    if (challenge) this.#progress = { ...this.#current(), sent: { ...this.#sent, [this.#partKey]: picks } };
   }
 
   select(line: number): void {

@@ -34,7 +34,8 @@ export function FileLever({ player: { coach, dock }, part }: { player: Player; p
     const rows = [...box.children] as HTMLElement[];
     const endOf = (index: number) => rows[index].offsetTop + rows[index].offsetHeight;
     const [top, height] = [rows[selected].offsetTop, box.clientHeight];
-    const wanted = [...blanks, ...itemLines(part, selected)];
+    const showsAllBlanks = blanks.length > 1 && endOf(blanks.at(-1)!) - rows[blanks[0]].offsetTop <= height;
+    const wanted = showsAllBlanks ? blanks : [...blanks, ...itemLines(part, selected)];
     const last = Math.max(selected, ...wanted.filter((index) => endOf(index) - top <= height));
     const isInView = top >= box.scrollTop && endOf(last) <= box.scrollTop + height;
     if (!isInView) box.scrollTop = rows.find(({ offsetTop }) => offsetTop >= endOf(last) - height)?.offsetTop ?? top;
