@@ -14,7 +14,6 @@ TEXTS = (
     "templates/**/*.md",
     "clusterlab/content/**/*.md",
     "clusterlab/editor/*.txt",
-    "clusterlab/replays/scripts/*.txt",
     *(
         f"{folder}/**/*.{suffix}"
         for folder in ("alerts", "classes", "examples", "lessons", "tasks", "week")

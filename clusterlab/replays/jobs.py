@@ -14,12 +14,12 @@ from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import HEAVY
 from clusterlab.replays import limits, packer, ready_made
 from clusterlab.replays.models import ReplayCheckpoint, StoredReplay
+from clusterlab.replays.scene_slides import record_scene
 from clusterlab.replays.transcript import Transcript
 from clusterlab.replays.transcript_player import TranscriptPlayer
 from clusterlab.runtime.models import Lab
 from simulation.kernel.meter import TooMuchWork
 from simulation.replay.recorder import ReplayRecorder, TooLong
-from simulation.replay.script import record_script
 
 
 @job("replays.record", HEAVY, is_serial=True)
@@ -57,14 +57,17 @@ def record(id: str, lab_id: str) -> None:
 @job("replays.record_ready_made", HEAVY)
 def record_ready_made(name: str) -> None:
     """Record a ready-made replay, and replace its earlier recording."""
-    (script, title, source), recorder = ready_made.load(name), ReplayRecorder()
-    record_script(recorder, script, lambda _: None)
-    content = msgspec.msgpack.encode(packer.finish(recorder))
+    # A job from before an update may name a replay that is no longer bundled.
+    if name not in ready_made.load_all():
+        return
+    (scene, sheet, source), recorder = ready_made.load_all()[name], ReplayRecorder(has_files=True)
+    record_scene(recorder, sheet)
+    content = msgspec.msgpack.encode(packer.finish(recorder, has_steps=False))
     with transaction.atomic():
         StoredReplay.objects.filter(id=name).delete()
         StoredReplay.objects.create(
             id=name,
-            title=title,
+            title=scene.title,
             source=source,
             content=content,
             status=StoredReplay.PUBLISHED,
@@ -76,9 +79,9 @@ def record_ready_made(name: str) -> None:
 @shared_task(name="replays.prepare_ready_made", ignore_result=True)
 def prepare_ready_made() -> None:
     """Queue one ready-made replay that is missing or outdated, unless other heavy work is waiting or running."""
-    stored = StoredReplay.objects.filter(id__in=list(ready_made.DRAWINGS))
-    sources = set(stored.values_list("source", flat=True))
-    missing = [each for each in ready_made.DRAWINGS if ready_made.load(each).source not in sources]
+    bundled = ready_made.load_all()
+    sources = set(StoredReplay.objects.filter(id__in=bundled).values_list("source", flat=True))
+    missing = [name for name, each in bundled.items() if each.source not in sources]
     if missing and not (queues.due() | queues.running()).filter(queue=HEAVY).exists():
         for name in missing:
             if not record_ready_made.enqueue(name).error:

@@ -45,7 +45,7 @@ class StoredReplay(models.Model):
     edits: Any = models.JSONField(null=True)
     """An edits.Edits."""
     source = models.CharField(max_length=64, default="")
-    """A ready-made replay's digest of its script and engine."""
+    """A ready-made replay's digest of its scene and engine."""
     has_secrets = models.BooleanField(default=False)
     allows_copies = models.BooleanField(default=False)
     """Whether it offers Try it from here."""

@@ -123,8 +123,8 @@ def _edit(request: HttpRequest, replay: StoredReplay) -> HttpResponse:
 
 def _share_published(request: HttpRequest, id: str) -> HttpResponse:
     replay = access.find_playable(request, id)
-    if id in ready_made.DRAWINGS:
-        replay = StoredReplay(id=id, title=ready_made.load(id).title, status=StoredReplay.PUBLISHED)
+    if bundled := ready_made.load_all().get(id):
+        replay = StoredReplay(id=id, title=bundled.scene.title, status=StoredReplay.PUBLISHED)
     if replay is None or request.method == "POST":
         return refuse(request, describe_missing(), 404)
     return _render(request, replay)

@@ -58,13 +58,17 @@ class Page(NamedTuple):
 
 
 def finish(
-    recorder: ReplayRecorder, keys: Collection[str] = (), is_partial: bool = False
+    recorder: ReplayRecorder,
+    keys: Collection[str] = (),
+    is_partial: bool = False,
+    has_steps: bool = True,
 ) -> Content:
     """End a recording, add the steps of Why?, mask its Secrets and some lab keys, and compress it."""
     recorder.end_lab()
     chapters, meter = recorder.chapters, recorder.meter
     translators = {language: partial(_translate, language) for language, _ in settings.LANGUAGES}
-    add_stories(chapters, recorder.actions, translators)
+    if has_steps:
+        add_stories(chapters, recorder.actions, translators)
     lines = (line for each in chapters for _, line in each.commands)
     masker = ChapterMasker(find_entries(recorder.secrets, meter, lines), keys, chapters, meter)
     for chapter in chapters:
@@ -82,7 +86,7 @@ def compress(replay: Replay) -> Content:
     chapters, characters = replay.chapters, {}
     shared = set(msgspec.json.encode([(e.frames, e.commands, e.output) for e in chapters]).decode())
     for language, _ in settings.LANGUAGES:
-        texts = [localize(each.caption, language) for each in chapters]
+        texts = [localize(text, language) for e in chapters for text in (e.caption, e.detail)]
         texts += ["".join(step.sentences[language]) for each in chapters for step in each.steps]
         characters[language] = "".join(sorted(shared.union(*texts)))
     data = gzip.compress(msgspec.json.encode(replay), compresslevel=6, mtime=0)

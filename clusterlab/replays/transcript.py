@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from clusterlab.accounts.models import OwnedLab
 from clusterlab.classroom.models import Classroom
+from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.courses.models import LabCopy
 from clusterlab.lessons.models import Run
 from clusterlab.practice.models import AttemptTask
@@ -98,7 +99,11 @@ class Transcript:
         history = cls(list(Lab.objects.filter(id__in=ids).order_by("created_at")))
         history.keys.append(room.secret)
         history.is_partial = len(history.labs) < len(ids)
-        for lab in history.labs:
+        # A demo only gets an unrelated lab when it reveals an alert's cause, which other classes still have to find.
+        is_demo, origins = load_sheet(room).is_demo, [list_lineage(e)[0] for e in history.labs]
+        for lab, origin in zip(history.labs, origins, strict=True):
+            if is_demo and origin != origins[0] and origin.begins_at:
+                continue
             reads = read_lines.load(lab.id)
             history._add(lab, [*_load_journal(lab), *reads], present_time(lab))
         return history

@@ -19,7 +19,6 @@ from django.views.decorators.http import conditional_page, require_http_methods,
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import admit_lab
-from clusterlab.content.sheets.cues import localize
 from clusterlab.practice.attempts import running_exam
 from clusterlab.replays import access, jobs, packer, ready_made
 from clusterlab.replays.models import ReplayCheckpoint, StoredReplay
@@ -44,12 +43,8 @@ def describe_missing() -> str:
 @never_cache
 @require_safe
 def list_replays(request: HttpRequest) -> HttpResponse:
-    """List the ready-made replays, and the visitor's own."""
-    cards = [
-        (name, localize(ready_made.load(name).title, get_language()), f"drawings/{drawing}.svg")
-        for name, drawing in ready_made.DRAWINGS.items()
-    ]
-    return render(request, "replays/list.html", {"cards": cards, "own": access.list_owned(request)})
+    """List the visitor's own replays."""
+    return render(request, "replays/list.html", {"own": access.list_owned(request)})
 
 
 @xframe_options_exempt
@@ -60,9 +55,8 @@ def play(request: HttpRequest, id: str, is_file: bool = False) -> HttpResponse:
     asked = request.GET.get("lang")
     with override(asked if asked in dict(settings.LANGUAGES) else get_language()):
         replay = access.find_playable(request, id)
-        if id in ready_made.DRAWINGS and not (
-            replay and replay.source == ready_made.load(id).source
-        ):
+        bundled = ready_made.load_all().get(id)
+        if bundled and not (replay and replay.source == bundled.source):
             job = jobs.record_ready_made.enqueue(id, priority=-1)
             if replay is None and not job.error:
                 return _render_message(gettext("Recording the replay…"), ACCEPTED)

@@ -49,6 +49,12 @@ class Chapter(Recording):
     """Whether the chapter is hidden. It keeps one frame, because the next chapter's deltas depend on it."""
     close_up: tuple[str, str] | None = None
     """The kind and the key of the thing whose close-up the chapter shows."""
+    detail: Localized = {}
+    """A second line under the caption, such as a question's answers."""
+    notes: Localized = {}
+    """What a presenter says. Only a bundled scene has notes or a detail, so neither is masked."""
+    hides_claim: bool = False
+    """Whether the close-up's sentence is left out, because it could give away an answer."""
 
 
 class Replay(msgspec.Struct):

@@ -20,12 +20,12 @@ DIAGRAM_FIELDS = {
 """The tables and fields that affect the cluster diagram."""
 
 
-def encode(before: Tables, after: Tables) -> msgspec.Raw:
-    """Return the changes between two states. A replay never includes the lab's files."""
+def encode(before: Tables, after: Tables, has_files: bool = False) -> msgspec.Raw:
+    """Return the changes between two states. The lab's files may be private, so they're usually left out."""
     changes = [
         [table, key, None, _without_command(table, row)]
         for table, key, _, row in compute_delta(before, after)
-        if table != "file"
+        if has_files or table != "file"
     ]
     return msgspec.Raw(msgspec.json.encode(changes))
 

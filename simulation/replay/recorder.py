@@ -88,7 +88,8 @@ class ReplayRecorder:
     lab: Lab
     due: Instant
 
-    def __init__(self) -> None:
+    def __init__(self, has_files: bool = False) -> None:
+        self._has_files = has_files
         self.chapters: list[Chapter] = []
         self.checkpoints: dict[int, Checkpoint] = {}
         """The checkpoints by chapter number. A chapter whose command only reads has none."""
@@ -98,6 +99,7 @@ class ReplayRecorder:
         self._tables: Tables = {}
         self._tables_before_choice: Tables = {}
         self._choice = ""
+        self._close_up: tuple[str, str] | None = None
         self._sessions: dict[str, tuple[str, int]] = {}
         """Each running session's command line and the number of output lines recorded so far."""
         self._bytes = self._elapsed = 0
@@ -150,6 +152,15 @@ class ReplayRecorder:
             chapter.commands.append((now, line))
         self._acted_at = now
         return chapter
+
+    def zoom(self, close_up: tuple[str, str] | None) -> None:
+        """Show a close-up from now on, or the whole lab."""
+        last, self._close_up = self.chapters[-1], close_up
+        if last.close_up != close_up:
+            if last.caption or last.commands or last.frames[0][0] != self.lab.now:
+                self._end_chapter()
+                self._add_chapter()
+            self.chapters[-1].close_up = close_up
 
     def retract_commands(self) -> None:
         """Remove the chapter's commands and output, because the next command supersedes them."""
@@ -225,7 +236,7 @@ class ReplayRecorder:
         self._save_checkpoint()
 
     def _add_chapter(self) -> None:
-        self.chapters.append(Chapter(choice=self._choice))
+        self.chapters.append(Chapter(choice=self._choice, close_up=self._close_up))
         self.take_frame(is_required=True)
 
     def _read(self) -> Tables:
@@ -257,7 +268,7 @@ class ReplayRecorder:
         return has_output
 
     def _keep(self, tables: Tables, shown_ms: int) -> None:
-        chapter, content = self.chapters[-1], frames.encode(self._tables, tables)
+        chapter, content = self.chapters[-1], frames.encode(self._tables, tables, self._has_files)
         self._count_bytes(len(content))
         raft_messages = self.lab.world.consensus.messages_since(self._last_message_id)
         if raft_messages:

@@ -63,16 +63,17 @@ def test_a_view_only_link_opens_a_close_up_without_its_lever(visit: Visit) -> No
         expect(each.page.locator("[data-lever]")).to_have_count(levers)
 
 
-def test_a_replay_opens_the_close_up_that_its_script_or_its_viewer_chooses(visit: Visit) -> None:
+def test_a_replay_opens_the_close_up_that_its_cue_or_its_viewer_chooses(visit: Visit) -> None:
     visitor = visit()
     page, claim = visitor.page, visitor.page.locator("[data-claim]")
-    page.goto(f"{visitor.site.url}/replay/ingress")
+    page.goto(f"{visitor.site.url}/replay/scene-cluster")
 
     page.locator("[data-kind=Node][data-key=worker-1]").click()
     expect(claim).to_contain_text("worker-1’s operating system")
-    page.keyboard.press("PageDown")
+    expect(claim).to_be_visible()
+    page.keyboard.press("End")
 
-    expect(page.locator("[data-figure=ingress] [data-close-up]")).to_be_visible()
+    expect(claim).to_contain_text("worker-3’s operating system")
     expect(page.locator("[data-lever]")).to_have_count(0)
 
 

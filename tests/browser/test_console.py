@@ -87,7 +87,7 @@ def test_the_projector_keeps_the_ingress_beside_a_web_page(
 
 
 def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: Site) -> None:
-    room = Classroom(visit, site, start='[value="demo:default"]')
+    room = Classroom(visit, site, what="demo:default")
     page, lab = room.page, room.page.locator("#shared-lab")
     expect(page.get_by_role("link", name="Open projector")).to_be_visible()
     room.next("Show the lab")

@@ -134,5 +134,5 @@ def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
     solve_a_task(driver)
     check_a_failure_would_leave_evidence(driver, tmp_path / "tab")
 
-    driver.open(f"{site.url}/replay/ingress/share")
+    driver.open(f"{site.url}/replay/scene-ingress/share")
     download_slides(driver)

@@ -27,7 +27,7 @@ def test_open_screens_switch_to_the_new_links(visit, site):
     console = people.context.new_page()
     console.goto(people.url)
     follow(console, "Start a class")
-    console.locator('[value="demo:default"]').first.click()
+    console.locator("[name=demo][value=cluster]").click()
     ConsoleLab(console)
     state = json.loads(console.locator("#class").text_content())["state"]
     student.goto(f"{site.url}/join/{state['code']}")

@@ -7,6 +7,7 @@ from pathlib import Path
 from threading import Thread
 
 import pytest
+from django.core.management import call_command
 from playwright.sync_api import expect
 
 from tests.support.browser.visitor import Visit, Visitor
@@ -76,10 +77,21 @@ def test_a_downloaded_replay_plays_offline(visit: Visit, tmp_path: Path) -> None
     expect(page.get_by_role("main")).not_to_contain_text("Download the file")
 
 
+def test_a_viewer_chooses_which_node_loses_power(visit: Visit, tmp_path: Path) -> None:
+    script, file, page = tmp_path / "demo.txt", tmp_path / "demo.html", visit().page
+    script.write_text("# choose: worker-2\npower-off worker-3\nwait 1m\n")
+    call_command("replay", script, "-o", file)
+    page.goto(file.as_uri())
+
+    page.locator("[data-power=worker-2]").click()
+    page.keyboard.press("End")
+
+    expect(page.locator("[data-node=worker-2]")).to_contain_text("NotReady")
+
+
 def test_another_site_frames_a_replay(visit: Visit, tmp_path: Path, slides_url: str) -> None:
     teacher, viewer = visit("ko"), visit()
-    teacher.page.goto(f"{teacher.site.url}/replays")
-    teacher.page.get_by_role("link", name="노드 하나가 죽으면").click()
+    teacher.page.goto(f"{teacher.site.url}/replay/scene-a-node-dies/share")
     embed = teacher.page.get_by_label("삽입 코드").input_value()
     head = '<meta charset="utf-8"><link rel="icon" href="data:,">'
     (tmp_path / "index.html").write_text(head + embed, "utf-8")
@@ -88,11 +100,12 @@ def test_another_site_frames_a_replay(visit: Visit, tmp_path: Path, slides_url: 
     page = viewer.page
     page.goto(slides_url)
     frame = page.frame_locator("iframe")
-    frame.locator("[data-power=worker-2]").click()
-    expect(frame.locator("[data-caption]")).to_contain_text("worker-2")
+    caption = frame.locator("[data-caption]")
+    caption.click()
     page.keyboard.press("End")
-    page.keyboard.press("ArrowLeft")
-    expect(frame.locator("[data-caption]")).to_contain_text("새 파드가 요청을 이어받아요")
+    for _ in range(3):
+        page.keyboard.press("ArrowLeft")
+    expect(caption).to_contain_text("정답: C")
     assert page.context.cookies() == []
     page.keyboard.press("Escape")
     expect(page.locator("iframe")).not_to_be_focused()
@@ -102,4 +115,4 @@ def test_another_site_frames_a_replay(visit: Visit, tmp_path: Path, slides_url: 
     copy = Visitor(viewer.site, opened.value)
     copy.page.get_by_role("button", name="Open my copy").click()
     copy.page.wait_for_url("**/lab/**", wait_until="commit")
-    expect(copy.wait_for_lab().not_ready_mark("worker-2")).to_be_visible()
+    expect(copy.wait_for_lab().not_ready_mark("worker-3")).to_be_visible()

@@ -86,7 +86,7 @@ def test_a_download_that_failed_can_be_tried_again_and_its_first_slide_has_traff
     for animated in (False, True):
         visitor = visit(animated=animated)
         page = visitor.page
-        page.goto(f"{visitor.site.url}/replay/ingress/share")
+        page.goto(f"{visitor.site.url}/replay/scene-cluster/share")
         expect(page.frame_locator("iframe").locator("[data-stage]")).to_be_visible()
         if not animated:
             page.context.set_offline(True)

@@ -140,7 +140,8 @@ def test_the_bundled_charts_are_installed(installed: tuple[Path, dict[str, str]]
 
 def test_the_installed_command_records_a_replay(installed: tuple[Path, dict[str, str]]) -> None:
     folder, environ = installed
-    script = next(folder.glob("venv/lib/*/site-packages/clusterlab/replays/scripts/scaling.txt"))
+    script = folder / "demo.txt"
+    script.write_text("kubectl scale deployment pay --replicas=3\nwait 10s\n")
 
     run(folder / "venv/bin/clusterlab", "replay", script, "-o", "a.html", cwd=folder, env=environ)
 
@@ -209,7 +210,7 @@ def export_slides(port: int) -> bytes:
         # A new site builds its large clusters while it records the replay.
         page.set_default_timeout(5 * WAIT_MAX_S * 1000)
         page.emulate_media(reduced_motion="reduce")
-        page.goto(f"http://{NAME}:{port}/replay/ingress/share")
+        page.goto(f"http://{NAME}:{port}/replay/scene-ingress/share")
         assert not page.evaluate("isSecureContext")
         return download_deck(page)[1]
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from django.http import HttpRequest
 from django.urls import reverse
+from django.utils.translation import gettext
 
 from clusterlab.classroom.library import check_jobs
 from clusterlab.classroom.library.sheet_choices import Choice
@@ -21,11 +22,18 @@ class InvalidSheet(Exception):
     """A cue sheet has errors. The message lists them, one per line."""
 
 
+def describe(mistake: ScriptError | InvalidSheet) -> str:
+    """Return an error with its line number, in the reader's language."""
+    if isinstance(mistake, InvalidSheet):
+        return str(mistake)
+    return gettext("line {line}: {text}").format(line=mistake.line, text=mistake.text)
+
+
 def find_warnings(text: str, manifests: dict[str, str]) -> list[Problem]:
     """Return the warnings that need no lab. Raise InvalidSheet if there are errors."""
     problems = checker.quick_check(text, manifests)
     if errors := [each for each in problems if each.severity == "error"]:
-        lines = (str(ScriptError(max(each.line, 1), each.text)) for each in errors)
+        lines = (describe(ScriptError(max(each.line, 1), each.text)) for each in errors)
         raise InvalidSheet("\n".join(lines))
     return problems
 

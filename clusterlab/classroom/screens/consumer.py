@@ -2,10 +2,12 @@
 
 import logging
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from typing import Any
 from urllib.parse import parse_qs
 
 import redis
+from autobahn.exception import Disconnected
 from django.db import DatabaseError
 from django.http import parse_cookie
 
@@ -139,7 +141,9 @@ class ClassConsumer(SequentialConsumer):
         """Send a message. One that goes to many sockets can be encoded as an OutgoingMessage in advance."""
         send = message if isinstance(message, OutgoingMessage) else text_message(message)
         if not self.has_hung_up and not self.wire.write(send):
-            await self.base_send(send)
+            # The browser may have closed the tab before Daphne tells the consumer.
+            with suppress(Disconnected):
+                await self.base_send(send)
 
     async def hang_up(self, code: int) -> None:
         """Close, once."""

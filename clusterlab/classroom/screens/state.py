@@ -23,6 +23,7 @@ from clusterlab.classroom.members import returns
 from clusterlab.classroom.members.real_names import names_for_staff
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import ASSISTANT, INSTRUCTOR, ROLES, STAFF
+from clusterlab.classroom.results import homework
 from clusterlab.classroom.screens import cue_views, stops
 from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons.scenes import LATE
@@ -56,6 +57,7 @@ def build_states(room: Classroom, sheet: Sheet) -> dict[str, Fields]:
         "code": room.code or "",
         "locked": room.locked,
         "ended": room.ended_at is not None,
+        "homework": homework.list_homework(room, sheet) if room.ended_at else [],
         "started": room.started_at is not None,
         "begun": (room.started_at or room.begun_at).timestamp(),
         "poster": room.poster or room.started_at is None,

@@ -16,14 +16,15 @@ from clusterlab.classroom.library import opening_checks
 from clusterlab.classroom.live import survival
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.permissions import INSTRUCTOR, PROJECTOR, Visitor
-from clusterlab.classroom.results import report
+from clusterlab.classroom.results import homework, report
 from clusterlab.classroom.screens import state
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.views import pages, sheet_notes
 from clusterlab.classroom.views.teach import render_home
 from clusterlab.content.lessons.registry import all_lessons
 from clusterlab.content.sheets import generator, loader, registry
-from clusterlab.content.sheets.cues import Sheet
+from clusterlab.content.sheets.cues import Sheet, localize
+from clusterlab.content.sheets.scene_lists import choose_scenes
 from clusterlab.labs.caching import disable_caching
 from clusterlab.transactions import restartable
 from simulation.kernel.reasons import Refused
@@ -35,7 +36,7 @@ def show_bundled_notes(request: HttpRequest, name: str) -> HttpResponse:
     """Show the notes of a bundled cue sheet, to read before opening the class."""
     if name not in registry.read_sources():
         raise Http404
-    return render_notes(request, loader.parse_sheet(registry.read_sources()[name]))
+    return render_notes(request, parse_asked_scenes(request, registry.read_sources()[name]))
 
 
 @login_required
@@ -46,6 +47,15 @@ def show_lesson_notes(request: HttpRequest, name: str) -> HttpResponse:
         raise Http404
     text = generator.generate_for_lesson(all_lessons()[name])
     return render_notes(request, loader.parse_sheet(text))
+
+
+def parse_asked_scenes(request: HttpRequest, text: str) -> Sheet:
+    """Parse a sheet, or only the scenes that `?scene=` names. Raise Http404 if it doesn't have them."""
+    names = request.GET.getlist("scene")
+    try:
+        return loader.parse_sheet(choose_scenes(text, names) if names else text)
+    except Refused:
+        raise Http404 from None
 
 
 def render_notes(request: HttpRequest, sheet: Sheet) -> HttpResponse:
@@ -148,6 +158,10 @@ def show_results(request: HttpRequest, id: str) -> HttpResponse:
         "room": pages.summarize_class(room, get_language()),
         "role": role,
         "course": course_hooks.courses.course_of(room),
+        "homework": [
+            each | {"title": localize(each["title"], get_language())}
+            for each in homework.list_homework(room, load_sheet(room))
+        ],
         "kept_days": settings.CLASSES_KEPT_DAYS,
         **report.build_results(room, get_language()),
     }

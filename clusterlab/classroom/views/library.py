@@ -18,7 +18,7 @@ from clusterlab.classroom.library import check_jobs, sheet_choices, storage
 from clusterlab.classroom.library.storage import ChangedElsewhere, LibraryError
 from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.views import flash, pages
-from clusterlab.classroom.views.instructor import render_notes
+from clusterlab.classroom.views.instructor import parse_asked_scenes, render_notes
 from clusterlab.content.problems import Problem
 from clusterlab.content.sheets import attachments, headers, loader, manifest_checker
 from clusterlab.content.sheets.cues import localize
@@ -70,7 +70,8 @@ def create_file(request: HttpRequest) -> HttpResponse:
 def copy_sheet(request: HttpRequest) -> HttpResponse:
     """Copy a lesson's cue sheet or a bundled one into the library."""
     try:
-        text = sheet_choices.read_choice(request).text
+        choice = sheet_choices.read_choice(request)
+        text = choice.narrow(choice.text)
         title = localize(loader.parse_sheet(text).title, get_language())
     except (Refused, ScriptError):
         raise Http404 from None
@@ -206,7 +207,7 @@ def show_notes(request: HttpRequest, id: str) -> HttpResponse:
         text = attachments.attach(
             headers.normalize(file.text), storage.read_manifests(request.user)
         )
-        return render_notes(request, loader.parse_sheet(text))
+        return render_notes(request, parse_asked_scenes(request, text))
     except ScriptError:
         return pages.redirect_to_errors(request, file)
 

@@ -21,11 +21,16 @@ Fields = dict[str, Any]
 
 def build_notes(sheet: Sheet, language: str) -> Fields:
     """Return the template context for a cue sheet's notes in one language."""
+    titles = {scene.first_cue: localize(scene.title, language) for scene in sheet.scenes}
     return {
         "title": localize(sheet.title, language),
         "minutes": sheet.minutes,
         "lesson_name": sheet.edition.name if sheet.edition else "",
-        "cues": [_cue(cue, sheet, language) for cue in sheet.cues],
+        "cues": [
+            _cue(cue, sheet, language)
+            | ({"scene": titles[n], "restarts": False} if n in titles else {})
+            for n, cue in enumerate(sheet.cues)
+        ],
     }
 
 
@@ -53,6 +58,9 @@ def _cue(cue: Cue, sheet: Sheet, language: str) -> Fields:
         "display": _display(cue.display, values, cue.step) if cue.display else None,
         "files": [(name, text) for name, text in files.items() if name != displayed],
         "highlight": " ".join(cue.highlight).replace(" default/", " ") if cue.highlight else "",
+        "is_owner": cue.is_owner,
+        "zoom": " ".join(cue.zoom or ()).replace(" default/", " ").strip(),
+        "zooms_out": cue.zoom is not None and not cue.zoom[0],
         "url": cue.url,
         "commands": [
             fill_values(line, values, part.step) for part in cue.parts for line in part.scene.lines

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from clusterlab.accounts import rate_limits
 from clusterlab.classroom import course_hooks, creation, limits
 from clusterlab.classroom.course_hooks import CourseLink
-from clusterlab.classroom.library import opening_checks, sheet_choices, storage
+from clusterlab.classroom.library import opening_checks, scene_menu, sheet_choices, storage
 from clusterlab.classroom.library.sheet_choices import Choice
 from clusterlab.classroom.models import Classroom, LibraryFile
 from clusterlab.classroom.sheet_loader import load_sheet
@@ -26,13 +26,9 @@ from clusterlab.content.sheets import registry as bundled_sheets
 from clusterlab.content.sheets.cues import localize
 from clusterlab.content.tasks import registry as tasks
 from clusterlab.labs.caching import disable_caching
-from clusterlab.labs.gallery import STARTING_POINTS
 from clusterlab.lessons.pages import home
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.script import ScriptError
-
-FIRST_DEMOS = 4
-"""One row of cards. The other starting points are one level down."""
 
 
 @login_required
@@ -74,12 +70,12 @@ def _open(request: HttpRequest, is_rehearsal: bool) -> HttpResponse:
         if choice.is_own:
             room = _open_own_sheet(request, choice, is_rehearsal)
         else:
-            room = _open_sheet(request, choice.text, is_rehearsal, choice.kind == "demo")
+            room = _open_sheet(request, choice, choice.text, is_rehearsal)
     except (ScriptError, opening_checks.InvalidSheet) as mistake:
         if choice is not None and choice.file is not None:
             return pages.redirect_to_errors(request, choice.file)
         problem = gettext("There’s a problem with this cue sheet:")
-        return render_home(request, 400, f"{problem}\n{mistake}")
+        return render_home(request, 400, f"{problem}\n{opening_checks.describe(mistake)}")
     except Refused as refused:
         return render_home(request, 400, explain_refusal(refused))
     if course is not None and not is_rehearsal:
@@ -91,7 +87,7 @@ def _open_own_sheet(request: HttpRequest, choice: Choice, is_rehearsal: bool) ->
     manifests = storage.read_manifests(request.user)
     warnings = opening_checks.find_warnings(choice.text, manifests)
     text = attachments.attach(headers.normalize(choice.text), manifests)
-    room = _open_sheet(request, text, is_rehearsal)
+    room = _open_sheet(request, choice, text, is_rehearsal)
     if choice.file is not None and not load_sheet(room).title:
         room.title = choice.file.name
         room.save(update_fields=["title"])
@@ -99,13 +95,12 @@ def _open_own_sheet(request: HttpRequest, choice: Choice, is_rehearsal: bool) ->
     return room
 
 
-def _open_sheet(
-    request: HttpRequest, text: str, is_rehearsal: bool, is_demo: bool = False
-) -> Classroom:
+def _open_sheet(request: HttpRequest, choice: Choice, text: str, is_rehearsal: bool) -> Classroom:
+    text = choice.narrow(text)
     if is_rehearsal:
         return creation.open_rehearsal(request.user, text)
     names = Classroom.REAL if request.POST.get("names") == Classroom.REAL else Classroom.MADE_UP
-    return creation.open_class(request.user, text, names, is_started=is_demo)
+    return creation.open_class(request.user, text, names, is_started=choice.is_demo)
 
 
 def explain_refusal(refused: Refused) -> str:
@@ -123,7 +118,10 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
     rooms = list(course_hooks.courses.classes_of(request.user.pk).filter(is_rehearsal=False))
     classes = [pages.summarize_class(room, language) for room in rooms]
     files = list(LibraryFile.objects.filter(owner=request.user.pk).defer("text"))
-    demos = list(STARTING_POINTS.values())
+    try:
+        menu = scene_menu.build_menu(request, language)
+    except scene_menu.InvalidFile as invalid:
+        return pages.redirect_to_errors(request, *invalid.args)
     context = {
         "problem": problem,
         "course": _chosen_course(request),
@@ -132,9 +130,15 @@ def render_home(request: HttpRequest, status: int = 200, problem: str = "") -> H
         "open_classes": [each for each in classes if each["is_open"]],
         "past_classes": [each for each in classes if not each["is_open"]],
         "names": request.POST.get("names") or (rooms[0].names if rooms else Classroom.MADE_UP),
-        "first_demos": demos[:FIRST_DEMOS],
-        "other_demos": demos[FIRST_DEMOS:],
-        "sheets": [_sheet_row(each, language) for each in bundled_sheets.list_sheets()],
+        "menu": menu,
+        "with_scenes": set(
+            scene_menu.list_sheets_with_scenes(request.user.pk).values_list("id", flat=True)
+        ),
+        "sheets": [
+            _sheet_row(each, language)
+            for each in bundled_sheets.list_sheets()
+            if each["name"] != bundled_sheets.MAIN
+        ],
         "groups": [
             (title, [lesson_row(each, language) for each in lessons])
             for title, lessons in groupby(registry.all_lessons().values(), courses.group_title)

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext
 
 from clusterlab.content.problems import Problem, warning
+from clusterlab.content.sheets.engine_errors import translate_error
 from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.budget import BudgetExceeded, use_budget
 from simulation.kube.api.schema.sizes import charge_for_size
@@ -21,7 +22,7 @@ def check_manifest(name: str, text: str) -> list[Problem]:
             documents = load_documents(name, text)
             found = [problem for each in documents for problem in _check_document(each)]
     except LoadError as error:
-        return [Problem("", error.problem.line, error.problem.text)]
+        return [Problem("", error.problem.line, translate_error(error.problem.text))]
     except BudgetExceeded:
         return [warning(1, gettext("The file is too large to check. Split it into smaller files."))]
     return sorted(found) if documents else [warning(1, gettext("The file is empty."))]

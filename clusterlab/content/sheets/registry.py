@@ -9,6 +9,8 @@ from clusterlab.content.files import find_files, read_text_file
 from clusterlab.content.sheets import headers, loader
 
 FOLDER = Path(settings.BASE_DIR) / "classes"
+MAIN = "kubernetes"
+"""The sheet whose scenes the Teach page starts with."""
 
 
 def read_sources() -> dict[str, str]:
@@ -16,6 +18,11 @@ def read_sources() -> dict[str, str]:
     return {
         path.stem: headers.normalize(read_text_file(path)) for path in find_files(FOLDER, "*.txt")
     }
+
+
+def read_main() -> str:
+    """Return the source text of the main sheet."""
+    return read_text_file(FOLDER / f"{MAIN}.txt")
 
 
 def list_sheets() -> list[dict[str, Any]]:

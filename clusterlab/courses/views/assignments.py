@@ -32,10 +32,12 @@ from clusterlab.courses.views.trash import warn_of_new_exams
 @for_instructors
 @require_http_methods(["GET", "HEAD", "POST"])
 def new_assignment(request: HttpRequest, staff: Staff) -> HttpResponse:
-    """Create an assignment. `?task=` selects a task, and `?week=` is the first day of the week to fill."""
+    """Create an assignment. `?task=` or `?lesson=` selects its contents, and `?week=` is the first day of the week to fill."""
     initial = _week_dates(request.GET.get("week", ""))
     if "task" in request.GET:
         initial |= {"kind": TASKS, TASKS: [request.GET["task"]]}
+    if "lesson" in request.GET:
+        initial |= {"kind": LESSONS, LESSONS: request.GET.getlist("lesson")}
     data = request.POST if request.method == "POST" else None
     form = AssignmentForm(data, course=staff.course, initial=initial)
     if form.is_valid():

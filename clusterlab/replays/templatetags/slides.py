@@ -11,6 +11,9 @@ register = template.Library()
 
 @register.filter
 def decks(lesson: str) -> list[tuple[str, str]]:
-    """Return the ID and the title of each ready-made replay that goes with a lesson."""
-    names = ready_made.BY_LESSON.get(lesson, ())
-    return [(name, localize(ready_made.load(name).title, get_language())) for name in names]
+    """Return the replay's ID and the title of each scene that has a lesson as its homework."""
+    return [
+        (id, localize(each.scene.title, get_language()))
+        for id, each in ready_made.load_all().items()
+        if lesson in each.scene.homework
+    ]

@@ -58,6 +58,8 @@ export interface ClassState extends Record<
   "demo" | "rehearsal" | "locked" | "started" | "ended" | "poster" | "frozen" | "has_goal" | "has_alert",
   boolean
 > {
+  /** Empty until the class has ended. */
+  homework: { title: Localized<string>; url: string }[];
   /** The step number. The server refuses a press that was meant for another step. */
   n: number;
   now: number;

@@ -1,16 +1,12 @@
-// Download slides: has a hidden player draw each stop, and saves them as a .pptx file. The server draws nothing.
+// Download slides, on a replay's own page.
 
 import { exchange } from "../core/requests.ts";
-import { saveFile } from "../export.js";
-import { language, t } from "../words.js";
-import { buildDeck } from "./deck.ts";
 import { withPlayer } from "./hidden-player.ts";
+import { makeSlides, reportFailure } from "./make-slides.ts";
 import { isChosen, listSlides } from "./slide-choice.tsx";
-import type { Slide, SlideSource } from "./slide.ts";
+import type { SlideSource } from "./slide.ts";
 
 const button = document.querySelector<HTMLButtonElement>("#slides")!;
-const status = document.querySelector("#slides-status span")!;
-const progress = document.querySelector("progress")!;
 const choice = document.querySelector<HTMLDetailsElement>("#slide-choice")!;
 const form = document.querySelector<HTMLFormElement>("#settings");
 const { player = "", link } = button.dataset;
@@ -36,46 +32,15 @@ async function save(settings: HTMLFormElement): Promise<boolean> {
   return true;
 }
 
-async function download(source: SlideSource): Promise<void> {
+function choose(source: SlideSource): SlideSource["slides"] {
   if (choice.open) listSlides(source);
-  const [chosen, slides] = [source.slides.filter(isChosen), [] as Slide[]];
-  const total = chosen.length;
-  if (!total) {
-    status.textContent = t("Choose at least one slide.");
-    return;
-  }
-  for (const { draw } of chosen) {
-    status.textContent = t("Drawing slide {number} of {total}. Keep this tab in front.", {
-      number: slides.length + 1,
-      total,
-    });
-    progress.value = slides.length / total;
-    const slide = await draw();
-    slides.push(link ? { ...slide, notes: `${slide.notes}\n${t("Play the replay: {link}", { link })}` } : slide);
-  }
-  const name = `${source.title.replace(/[\p{C}\s"*./:<>?\\|]+/gu, " ").trim() || "replay"}.pptx`;
-  saveFile(name, await buildDeck(source, slides, language));
-  status.textContent = t("Downloaded {name}", { name });
+  return source.slides.filter(isChosen);
 }
 
-function fail(error: unknown): void {
-  status.textContent = t("The slides couldn’t be made. Check your connection, and try again.");
-  console.warn(error);
-}
-
-choice.addEventListener("toggle", () => choice.open && withPlayer(player, listSlides).catch(fail));
+choice.addEventListener("toggle", () => choice.open && withPlayer(player, listSlides).catch(reportFailure));
 
 button.disabled = false;
-button.addEventListener("click", async () => {
-  if (!progress.hidden || form?.reportValidity() === false) return;
-  progress.removeAttribute("value");
-  progress.hidden = false;
-  status.textContent = t("Preparing the slides…");
-  try {
-    if (!form || (await save(form))) await withPlayer(player, download);
-  } catch (error) {
-    fail(error);
-  } finally {
-    progress.hidden = true;
-  }
+button.addEventListener("click", () => {
+  if (form?.reportValidity() === false) return;
+  void makeSlides({ players: [player], prepare: async () => !form || save(form), choose, link });
 });

@@ -6,6 +6,8 @@ import { PICTURE, SLIDE_FRAME, type SlideSource, type SlideWindow } from "./slid
 
 const RECORDING = 202;
 const POLL_MS = 1_000;
+/** A browser doesn't paint a frame that is hidden or out of view. */
+const INVISIBLE = "position: fixed; top: 0; right: 0; border: 0; opacity: 0; pointer-events: none";
 
 /** The player stays open until `use` is done. */
 export async function withPlayer(url: string, use: (source: SlideSource) => Promise<void> | void): Promise<void> {
@@ -15,7 +17,8 @@ export async function withPlayer(url: string, use: (source: SlideSource) => Prom
   const frame = document.createElement("iframe");
   try {
     await new Promise((onload) => {
-      Object.assign(frame, PICTURE, { src, name: SLIDE_FRAME, className: "slide-frame", inert: true, onload });
+      Object.assign(frame, PICTURE, { src, name: SLIDE_FRAME, inert: true, onload });
+      frame.style.cssText = INVISIBLE;
       document.body.append(frame);
     });
     const { slideSource } = frame.contentWindow as SlideWindow;

@@ -165,7 +165,7 @@ def replay():
 
 
 def ready_made_replay():
-    replay_jobs.record_ready_made.enqueue("scaling")
+    replay_jobs.record_ready_made.enqueue("scene-orchestration")
     return lambda: StoredReplay.objects.get().status == StoredReplay.PUBLISHED
 
 

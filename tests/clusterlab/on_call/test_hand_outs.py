@@ -12,6 +12,7 @@ from clusterlab.content.texts import to_plain_text
 from clusterlab.lessons import on_call_hooks
 from clusterlab.on_call.models import Investigation
 from clusterlab.on_call.personal_data import export_investigations
+from clusterlab.replays.transcript import Transcript
 from tests.support.server.classroom import Hall
 from tests.support.server.on_call import Responder
 
@@ -118,6 +119,16 @@ def test_a_rare_correct_diagnosis_only_stands_out_once_it_is_revealed(hall, monk
     hall.do("next")
     assert chart(hall) == ({"Deployment pay": 2, "Service pay": 1}, "Service pay")
     assert hall.state(PROJECTOR)["question"]["spread"]["?"] == 1
+
+
+def test_a_demos_replay_leaves_out_the_cluster_that_shows_the_cause(hall):
+    enter(hall, "gold tern")
+    own = hall.room.link.lab_id
+    hall.do("next")
+    hall.do("next")
+
+    assert hall.room.link.lab_id != own
+    assert len(Transcript.of_class(hall.room).segments) == 1
 
 
 def test_a_new_copy_replaces_the_alert_and_an_unknown_alert_is_refused(hall):

@@ -1,13 +1,20 @@
-"""`clusterlab replay` and the ready-made scripts. None of this may use the database."""
+"""`clusterlab replay`, which must not use the database."""
 
 import pytest
 from django.core.management import CommandError, call_command
 
-from clusterlab.replays import ready_made
 from simulation.replay.recorder import ReplayRecorder
 from tests.support.server.replay_pages import commands, endings, output, unpack
 
 pytestmark = pytest.mark.slow
+ROLLOUT = """# show.ko: 새 버전을 배포해요.
+kubectl set image deployment/web web=shop.local/web:1.5
+wait 2m
+kubectl set image deployment/web web=shop.local/wbe:1.6
+wait 30s
+kubectl rollout undo deployment/web
+wait 1m
+"""
 
 
 @pytest.fixture
@@ -21,12 +28,8 @@ def record(tmp_path):
     return run
 
 
-def script(name):
-    return (ready_made.FOLDER / f"{name}.txt").read_text("utf-8")
-
-
 def test_a_busy_ten_minute_demo_in_korean_fits_in_1600_kilobytes(record):
-    html = record(f"{script('rollout')}power-off worker-3\nwait 7m\nkubectl get pods -A", "ko")
+    html = record(f"{ROLLOUT}power-off worker-3\nwait 7m\nkubectl get pods -A", "ko")
     # The eight close-ups are about 240 kB of the player.
     assert len(html.encode()) < 1_600_000
     for notice in ("Apache License", "Jason Miller", "Kil Hyung-jin", "JetBrains Mono Project"):
@@ -47,7 +50,7 @@ def test_idle_time_is_skipped_and_the_file_is_reproducible(record):
 
 
 def test_each_choice_powers_off_its_own_worker(record):
-    replay = unpack(record(script("a-node-dies")))
+    replay = unpack(record("# choose: worker-1 worker-2 worker-4\npower-off worker-3\nwait 1s"))
     for node in ("worker-1", "worker-2", "worker-3", "worker-4"):
         machines = endings(replay, node)[1]["machine"]
         assert [name for name, row in machines.items() if row["power"] == "off"] == [node]
@@ -59,33 +62,21 @@ def test_a_paused_cue_sheet_that_returns_to_a_bookmark_starts_a_chapter(record):
     assert powers == ["on", "off", "on"]
 
 
-def ready(name):
-    return lambda tables: tables["workload"][f"default/Deployment/{name}"]["ready"]
-
-
-def is_failing(tables):
-    opened = tables["settings"]["lab"]["opened"]
-    keys = [row["reason"]["key"] for row in tables["story"].values() if row["at"] > opened]
-    return [key for key in keys if key.startswith("users-")][-1:] == ["users-fail"]
-
-
-STORIES = {
-    "scaling": (ready("pay"), [1, 3, 2]),
-    "pending-pods": (lambda t: any(e["unfit"] for e in t["pod"].values()), [False, True, False]),
-    "election": (lambda t: t["member"]["cp-3"]["role"], ["leader", "down", "follower"]),
-    "lost-quorum": (ready("pay"), [1, 1, 1, 1, 1, 2]),
-    "rollout": (ready("web"), [6, 6, 5, 6]),
-    "service": (is_failing, [False, False, False, True, False]),
-    "ingress": (is_failing, [False, False, True, False]),
-    "autoscaling": (ready("web"), [6, 8, 10, 3]),
-}
-
-
-@pytest.mark.parametrize("name", list(ready_made.DRAWINGS)[1:])
-def test_a_ready_made_replay_shows_what_its_captions_say(record, name):
-    replay, (read, expected) = unpack(record(script(name))), STORIES[name]
-    assert [read(each) for each in endings(replay)] == expected
-    assert all(each["caption"].keys() == {"en", "ko"} for each in replay["chapters"])
+def test_a_cue_sheet_changes_labs_and_close_ups_with_its_scenes(record):
+    servers = "scene a\nscenario servers\ncue\nowner Hi!\ncue\nzoom Machine server-a\nshow One\n"
+    cluster = "scene b\ncue\nshow Two\ncue\nzoom Service cart\npwd\nls\ncue\nzoom out\n"
+    replay = unpack(record(servers + cluster))
+    chapters, cart = replay["chapters"], ["Service", "default/cart"]
+    assert [each["close_up"] for each in chapters] == [
+        None,
+        ["Machine", "server-a"],
+        None,
+        cart,
+        cart,
+        None,
+    ]
+    assert [each["caption"].get("en") for each in chapters[:3]] == ["Owner: “Hi!”", "One", "Two"]
+    assert ["worker-1" in each["machine"] for each in endings(replay)[:3]] == [False, False, True]
 
 
 def test_a_cue_sheet_keeps_its_captions_and_output_but_not_its_notes(record):

@@ -76,31 +76,45 @@ def test_try_it_from_here_is_closed_during_an_exam(demo):
 
 
 def test_a_ready_made_replay_is_recorded_once_and_again_when_it_changes(client):
-    assert [client.get("/replay/scaling").status_code for _ in range(2)] == [202, 202]
+    assert [client.get("/replay/scene-service").status_code for _ in range(2)] == [202, 202]
     assert run_jobs("tasks") == 1
-    assert "<title>스케일링" in client.get("/replay/scaling?lang=ko").text
+    assert "<title>서비스" in client.get("/replay/scene-service?lang=ko").text
     assert run_jobs("tasks") == 0
     StoredReplay.objects.update(source="older")
-    assert client.get("/replay/scaling").status_code == 200
+    assert client.get("/replay/scene-service").status_code == 200
     assert run_jobs("tasks") == 1
+
+
+def test_a_ready_made_replay_from_an_earlier_release_keeps_its_content(demo, client):
+    demo.record()
+    content = StoredReplay.objects.get().content
+    StoredReplay.objects.create(
+        id="ingress", title={"en": "Old"}, status="published", content=content, source="older"
+    )
+    jobs.record_ready_made.enqueue("ingress")
+    run_jobs("tasks")
+
+    assert "<title>Old" in client.get("/replay/ingress").text
+    assert run_jobs("tasks") == 0
 
 
 def test_ready_made_replays_are_prepared_one_at_a_time(client, monkeypatch):
-    monkeypatch.setattr(ready_made, "DRAWINGS", dict.fromkeys(["ingress", "election"]))
+    two = dict([*ready_made.load_all().items()][:2])
+    monkeypatch.setattr(ready_made, "load_all", lambda: two)
 
     for expected in (1, 1, 0):
         jobs.prepare_ready_made()
         jobs.prepare_ready_made()
         assert run_jobs("tasks") == expected
 
-    assert {client.get(f"/replay/{name}").status_code for name in ready_made.DRAWINGS} == {200}
+    assert {client.get(f"/replay/{name}").status_code for name in two} == {200}
 
 
 @pytest.mark.parametrize("secure", [False, True])
 def test_an_embed_code_without_https_comes_with_a_warning(client, settings, secure):
     settings.ALLOWED_HOSTS = ["lab.school.example"]
     page = client.get(
-        "/replay/scaling/share", secure=secure, headers={"Host": "lab.school.example"}
+        "/replay/scene-service/share", secure=secure, headers={"Host": "lab.school.example"}
     )
     assert ("doesn’t use HTTPS" in page.text) != secure
 
@@ -131,6 +145,7 @@ def test_a_course_shows_a_classs_replay_until_its_owner_is_deleted():
     url = share.removesuffix("/share")
     assert teacher.post(path).url == share and url not in absent.get(f"/courses/{course.id}").text
 
+    assert teacher.get(share).text.count("The cluster at the start") == 1
     assert 'name="is_in_course" checked' in teacher.get(share).text
     teacher.post(share, {"title": "Week 1", "save": ""})
     assert 'name="is_in_course">' in teacher.get(share).text

@@ -9,6 +9,7 @@ from django.utils.translation import gettext
 from clusterlab.content.problems import Problem, warning
 from clusterlab.content.sheets import limits
 from clusterlab.content.sheets.cues import Cue, SheetQuestion
+from clusterlab.content.sheets.engine_errors import translate_error
 from clusterlab.content.sheets.language.draft import CueSource
 from clusterlab.content.sheets.language.lines import Line
 from clusterlab.content.sheets.language.mistakes import suggest
@@ -40,6 +41,7 @@ def check_result(lab: Lab, result: TerminalCommand, refusal: Reason | None) -> s
         return describe_missing_file(missing[1] or missing[2])
     if not output:
         return gettext("This command fails without a message. Fix it, unless that’s intended.")
+    output = translate_error(output[-2 * limits.QUOTED_CHARACTERS_MAX :])
     if len(output) > limits.QUOTED_CHARACTERS_MAX:
         output = f"…{output[-limits.QUOTED_CHARACTERS_MAX :]}"
     text = gettext("This command fails. Fix it, unless that’s intended. It prints: {error}")

@@ -12,7 +12,7 @@ from clusterlab.content.sheets.cues import Cue, Sheet
 from clusterlab.content.sheets.language.draft import CueSource, Draft
 from clusterlab.content.sheets.language.files import names_in, plain_name
 from clusterlab.content.sheets.language.lines import Line, split_word
-from clusterlab.content.sheets.language.mistakes import curly_quote_advice
+from clusterlab.content.sheets.language.mistakes import curly_quote_advice, describe_condition_error
 from clusterlab.content.sheets.language.screens import describe_missing_file, displayed_file
 from simulation.lab.conditions.expressions import check_expression
 from simulation.terminal.pipelines import KUBECTL_NAMES
@@ -120,7 +120,8 @@ def condition_of(line: Line) -> str:
 
 def describe_broken_condition(problem: str) -> str:
     """Return the message for a condition that can't be evaluated."""
-    return gettext("The lab can’t evaluate this condition: {problem}").format(problem=problem)
+    text = gettext("The lab can’t evaluate this condition: {problem}")
+    return text.format(problem=describe_condition_error(problem))
 
 
 def _check_files(draft: Draft) -> Iterator[Problem]:

@@ -9,6 +9,7 @@ from clusterlab.content.lessons import scenes
 from clusterlab.content.lessons.scenes import AUTO_PACE, END, LATE, REAL_TIME_PACE, Scene
 from clusterlab.content.lessons.schema import Step
 from clusterlab.content.sheets.cues import CuePart
+from clusterlab.content.sheets.engine_errors import translate_error
 from clusterlab.content.sheets.language.draft import Draft
 from clusterlab.content.sheets.language.files import build_context, files_for
 from clusterlab.content.sheets.language.lines import COMMANDS, KEYWORDS, PROMPT, Line
@@ -53,7 +54,8 @@ def check_command(line: Line) -> None:
         else:
             script.parse_script(line.command)
     except (CommandError, ScriptError) as problem:
-        raise mistake(line.number, curly_quote_advice(line.rest) or problem.text) from None
+        advice = curly_quote_advice(line.rest) or translate_error(problem.text)
+        raise mistake(line.number, advice) from None
     if line.word in ("settle", "request"):
         text = gettext('"{word}" only works in scripts. Use "wait" or "until" instead.')
         raise mistake(line.number, text.format(word=line.word))

@@ -7,11 +7,13 @@ from difflib import get_close_matches
 from django.utils.translation import gettext
 
 from clusterlab.content.problems import LISTED
+from clusterlab.content.sheets.engine_errors import translate_error
 from clusterlab.content.sheets.language.lines import Line
 from simulation.lab.conditions.expressions import check_expression, compile_expression
 from simulation.scenarios.script import ScriptError
 
 STRAIGHT_QUOTED = re.compile(r""""[^"]*"|'[^']*'""")
+FAILED_CALL = re.compile(r"Function '(\w+)' error")
 CURLY_QUOTE = re.compile("[“”„‘’]")
 
 
@@ -41,12 +43,23 @@ def curly_quote_advice(code: str) -> str:
     )
 
 
+def describe_condition_error(problem: str) -> str:
+    """Return what's wrong with a condition. The CEL library's own errors describe its internals, so they're replaced."""
+    if problem.startswith(("unknown ", "the expression ")):
+        return translate_error(problem)
+    if found := FAILED_CALL.match(problem):
+        return gettext("check the arguments of {name}()").format(name=found[1])
+    if problem.startswith("No such overload"):
+        return gettext("it combines values of different types, such as a number and a text")
+    return gettext("check its parentheses, quotes and operators")
+
+
 def check_condition(line: Line, source: str) -> str:
     """Return a condition, or raise ScriptError if it doesn't compile."""
     try:
         compile_expression(source)
     except ValueError:
-        problem = check_expression(source)[0].text
+        problem = describe_condition_error(check_expression(source)[0].text)
         text = gettext("Invalid condition {source!r}: {problem}")
         advice = curly_quote_advice(source) or text.format(source=source, problem=problem)
         raise mistake(line.number, advice) from None

@@ -1,12 +1,14 @@
-// The instructor's home page. Its forms work without this script, which adds local times and one-step uploads.
+// The instructor's home page. Its forms work without this script, which adds reordering, slides, local times and one-step uploads.
 
 import { render } from "preact";
 import { language, t } from "../../words.js";
 import { closeMenusOnLeave } from "../../ui/menu.ts";
+import { startSceneMenu } from "./scene-menu.ts";
 import { submitOnce } from "./submit-once.ts";
 
 closeMenusOnLeave();
 submitOnce();
+startSceneMenu();
 
 const localTime = new Intl.DateTimeFormat(language, {
   month: "short",

@@ -28,6 +28,9 @@ export interface Chapter extends Recording {
   starts_story?: boolean;
   ends_at_step?: boolean;
   is_dropped?: boolean;
+  detail?: Localized;
+  notes?: Localized;
+  hides_claim?: boolean;
   close_up?: [kind: string, key: string] | null;
 }
 

@@ -57,7 +57,7 @@ function Picture({
   isProjected: boolean;
   isStill?: boolean;
 }): VNode {
-  const { choices, step } = playback;
+  const { chapter, choices, step } = playback;
   const isChoosing = playback.isChoosing && !isStill;
   const caption = isStill ? undefined : playback.narration.caption;
   // Traffic keeps flowing at each stop, while a presenter talks.
@@ -79,7 +79,7 @@ function Picture({
     [playback, isRunning, isProjected, isStill, isChoosing, step, JSON.stringify(caption)],
   );
   return (
-    <div class={styles.picture}>
+    <div class={styles.picture} data-hides-claim={(chapter.close_up && chapter.hides_claim) || undefined}>
       <ClusterPicture lab={playback} actions={null} view="nodes" isStill={isStill} stage={stage} />
     </div>
   );

@@ -55,21 +55,22 @@ function headingsOf(playback: Playback): string[] {
 }
 
 function describe(playback: Playback): Omit<Slide, "picture"> {
-  const { terminal, narration, step, elapsed } = playback;
+  const { chapter, terminal, narration, step, elapsed } = playback;
   const [title, subtitle] = headingsOf(playback);
   const commands = terminal.commands.map(([, line]) => `$ ${line}`);
   const transcript = [...commands, ...terminal.output.slice(0, terminal.printed).map(([, line]) => line)].join("\n");
   const explanation = plain(join(" ", ...narration.explanation));
+  const script = localize(chapter.notes ?? {});
   return {
     title,
     subtitle,
     altText: hasDiagram(playback) ? join(" ", t("A diagram of the cluster."), explanation || title) : transcript,
     notes: join(
       "\n\n",
-      explanation,
+      script || explanation,
       transcript,
       step && t("To see this on a real cluster: {command}", { command: step.evidence }),
-      t("Time since the start: {time}", { time: stopwatch(elapsed) }),
+      script ? "" : t("Time since the start: {time}", { time: stopwatch(elapsed) }),
     ),
   };
 }

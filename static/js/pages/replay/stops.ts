@@ -39,7 +39,7 @@ export function narrate(chapter: Chapter, frame: number, own?: Caption): { capti
   const isAuthors = chapter.starts_story || isInterlude(chapter) ? frame <= stops[0] : frame > (stops.at(-2) ?? -1);
   const text = isAuthors && localize(chapter.caption);
   const sentences = step?.sentences[language] ?? [];
-  const [happened, next = ""] = text ? [text, sentences.join(" ")] : sentences;
+  const [happened, next = ""] = text ? [text, sentences.join(" ") || localize(chapter.detail ?? {})] : sentences;
   return {
     caption: happened ? { level: step?.level ?? own?.level ?? "", happened, next, claims: [] } : own,
     explanation: step || !own ? sentences : [own.happened, own.next],

@@ -6,12 +6,15 @@ from collections.abc import Iterator
 
 import pytest
 from asgiref.sync import sync_to_async
+from autobahn.exception import Disconnected
 from django.db import connection, connections
 
 from clusterlab.accounts.models import Person
 from clusterlab.asgi import application
 from clusterlab.classroom.models import Classroom, Member
+from clusterlab.classroom.screens.consumer import ClassConsumer
 from clusterlab.labs.limits import QUESTION_BYTES_MAX
+from clusterlab.labs.wire import DirectWriter
 from tests.support.server.classroom import DEMO, Hall, an_instructor, heard
 from tests.support.server.sockets import Socket
 
@@ -87,3 +90,18 @@ def test_a_learner_waits_in_the_class_until_their_lab_can_be_copied(
     hall.serve()
 
     assert tern.post(f"/class/{hall.id}/own").url == "/lesson/a-node-dies"
+
+
+async def test_a_message_to_a_tab_that_has_just_closed_is_dropped() -> None:
+    attempts = []
+
+    async def send(message: object) -> None:
+        attempts.append(message)
+        raise Disconnected("Attempt to send on a closed protocol")
+
+    screen = ClassConsumer()
+    screen.base_send, screen.wire, screen.has_hung_up = send, DirectWriter(send), False
+
+    await screen.tell({"t": "state"})
+
+    assert len(attempts) == 1

@@ -17,7 +17,7 @@ def test_it_opens_with_under_300_words() -> None:
     page = staff_client(new_course()).get("/teach").text.partition("<body")[2]
     page = re.sub(r"(?s)<(script|svg)\b.*?</\1>", "", CLOSED.sub(r"\1", page))
     words = unescape(strip_tags(page.replace("<", " <"))).split()
-    assert {"Cloud", "demo", "lesson"} <= set(words) and len(words) < 300
+    assert {"Cloud", "Demo", "lesson"} <= set(words) and len(words) < 300
 
 
 def test_lessons_are_grouped_by_part_and_only_the_basics_have_numbers() -> None:

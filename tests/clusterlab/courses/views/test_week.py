@@ -5,10 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from clusterlab.content.lessons.registry import course_lessons
 from clusterlab.courses import dates
 from clusterlab.courses.models import ASSISTANT, LESSONS, Adjustment
-from clusterlab.replays import ready_made
 from tests.support.server.assignments import Planner
 from tests.support.server.courses import assign, enroll, staff_client
 from tests.support.server.grades import read
@@ -44,7 +42,7 @@ def test_week_3_is_three_clicks_from_signing_in_before_the_term() -> None:
     assert plan.course.meetings.get().room_id in plan.client.get(course).text
     notes = re.search(r'href="([^"]+)">Notes', page)[1]
     for text in (page, plan.client.get(notes).text):
-        assert 'href="/replay/lost-quorum">Slides' in text
+        assert 'href="/replay/scene-consensus/share">Slides' in text
 
 
 def test_an_assignment_created_from_a_later_week_lands_in_that_week() -> None:
@@ -59,13 +57,6 @@ def test_an_assignment_created_from_a_later_week_lands_in_that_week() -> None:
     shown_in = [n for n in range(1, 8) if "Extra" in read(plan.client, f"{week[:-1]}{n}")]
     assert shown_in == [5]
     assert plan.client.get(f"{link[:-10]}9999-12-31").status_code == 200
-
-
-def test_every_deck_belongs_to_a_lesson() -> None:
-    assert ready_made.BY_LESSON.keys() <= course_lessons().keys()
-    assert {name for each in ready_made.BY_LESSON.values() for name in each} == {
-        *ready_made.DRAWINGS
-    }
 
 
 def test_it_says_who_has_done_the_work_that_is_open() -> None:
