@@ -74,9 +74,7 @@ def test_the_console_follows_a_scenes_close_up_and_its_levers_run_the_lab(
     expect(page.locator("#more > div > *")).to_have_count(8)
 
 
-def test_the_projector_keeps_the_ingress_beside_a_web_page(
-    visit: Visit, site: Site
-) -> None:
+def test_the_projector_keeps_the_ingress_beside_a_web_page(visit: Visit, site: Site) -> None:
     room = Classroom(visit, site, sheet="cue\nshow Routes\nview apps\nopen http://shop.local/\n")
     projector = room.project("en")
     projector.set_viewport_size({"width": 1024, "height": 768})
@@ -229,7 +227,9 @@ def test_pending_pods_leave_every_deployment_in_view_on_a_laptop(visit: Visit, s
     expect(page.locator("[data-workload=pay]")).to_be_in_viewport(ratio=0.95)
 
 
-def test_an_instructor_pauses_the_labs_and_sends_students_to_their_own(visit: Visit, site: Site) -> None:
+def test_an_instructor_pauses_the_labs_and_sends_students_to_their_own(
+    visit: Visit, site: Site
+) -> None:
     room = Classroom(visit, site, what="demo:default")
     page, projector, student = room.page, room.project("en"), room.enter("Mina", "en").page
     projector.set_viewport_size({"width": 1280, "height": 720})

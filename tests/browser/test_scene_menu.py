@@ -45,7 +45,7 @@ def test_the_list_survives_a_reload_and_gives_the_slides_and_the_class(visit: Vi
     state = json.loads(page.locator("#class").text_content())["state"]
     titles, slides = [each["title"]["en"] for each in state["scenes"]], read_deck(content)
     assert titles == ["Why an orchestrator", "Containers and virtual machines"]
-    assert total == f"Scenes: 2 · {state['minutes']} min"
+    assert total == f"Scenes: 2 · {state['minutes']}\xa0min"
     assert name == "Kubernetes in one class.pptx" and len(slides) == len(state["cues"])
     assert [slides[each["cue"]].title for each in state["scenes"]] == titles
     assert all(map(is_drawn, slides)) and "server-a" in " ".join(slides[0].notes)

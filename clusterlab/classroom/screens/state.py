@@ -14,6 +14,7 @@ from clusterlab.classroom.live import (
     diagnoses,
     experiments,
     goals,
+    homework,
     lab_control,
     polls,
     self_paced,
@@ -23,7 +24,6 @@ from clusterlab.classroom.members import returns
 from clusterlab.classroom.members.real_names import names_for_staff
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import ASSISTANT, INSTRUCTOR, ROLES, STAFF
-from clusterlab.classroom.results import homework
 from clusterlab.classroom.screens import cue_views, stops
 from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.lessons.scenes import LATE

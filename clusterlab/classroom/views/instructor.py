@@ -13,10 +13,10 @@ from clusterlab.classroom import course_hooks, limits, permissions, retention
 from clusterlab.classroom.actions import dispatcher, instructor_actions
 from clusterlab.classroom.commands import Command
 from clusterlab.classroom.library import opening_checks
-from clusterlab.classroom.live import survival
+from clusterlab.classroom.live import homework, survival
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.permissions import INSTRUCTOR, PROJECTOR, Visitor
-from clusterlab.classroom.results import homework, report
+from clusterlab.classroom.results import report
 from clusterlab.classroom.screens import state
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.views import pages, sheet_notes

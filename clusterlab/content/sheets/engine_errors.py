@@ -56,7 +56,8 @@ def _list_templates() -> list[tuple[str, list[str], list[str]]]:
     for template in dict.fromkeys(
         (*UNCATALOGED, *LINES.values(), *PARTS.values(), *REASONS.values())
     ):
-        fixed, names = [""], []
+        fixed = [""]
+        names: list[str] = []
         for text, name, _, _ in Formatter().parse(template):
             fixed[-1] += text
             if name is not None:

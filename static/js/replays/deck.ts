@@ -11,7 +11,11 @@ function part(role: string, number: number, content: string, ...links: Part[]): 
   return { role, path: `ppt/${role}${role === "theme" ? "" : "s"}/${role}${number}.xml`, content, links };
 }
 
-export function buildDeck({ title, colors }: Omit<SlideSource, "slides">, slides: Slide[], language: string): Promise<Blob> {
+export function buildDeck(
+  { title, colors }: Omit<SlideSource, "slides">,
+  slides: Slide[],
+  language: string,
+): Promise<Blob> {
   const lang = language === "ko" ? "ko-KR" : "en-US";
   const [theme, layout] = [part("theme", 1, xml.themeXml(colors)), part("slideLayout", 1, xml.layoutXml())];
   const master = part("slideMaster", 1, xml.masterXml(), layout, theme);
