@@ -14,6 +14,7 @@ from simulation.scenarios.script import ScriptError
 
 STRAIGHT_QUOTED = re.compile(r""""[^"]*"|'[^']*'""")
 FAILED_CALL = re.compile(r"Function '(\w+)' error")
+MISSING_TOKEN = re.compile(r"missing ('.+?') at ")
 CURLY_QUOTE = re.compile("[“”„‘’]")
 
 
@@ -49,6 +50,8 @@ def describe_condition_error(problem: str) -> str:
         return translate_error(problem)
     if found := FAILED_CALL.match(problem):
         return gettext("check the arguments of {name}()").format(name=found[1])
+    if found := MISSING_TOKEN.match(problem):
+        return gettext("it’s missing {token}").format(token=found[1])
     if problem.startswith("No such overload"):
         return gettext("it combines values of different types, such as a number and a text")
     return gettext("check its parentheses, quotes and operators")
