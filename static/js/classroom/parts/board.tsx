@@ -130,6 +130,7 @@ function Footer({
   function status(): ComponentChildren {
     const students = !state.rehearsal && many("{n} student", "{n} students", state.people);
     const time = store && <b class="num">{clock(store.now())}</b>;
+    if (state.ended) return null;
     if (alert === "past") return <TimeTag store={store!} />;
     if (alert === "paused") return t("All labs are paused");
     if (alert === "fast")
