@@ -149,12 +149,12 @@ test("an autoscaler's table keeps all of its columns on any projector, and its r
 });
 
 test("each of two tables in one output keeps its values under its headings", () => {
-  const output = `NAME                    CPU(cores)   MEMORY(bytes)\ncart-6b7f9c5d84-x2k9p   120m         96Mi\n${AUTOSCALERS}`;
+  const output = `${AUTOSCALERS}NAME                    CPU(cores)   MEMORY(bytes)\ncart-6b7f9c5d84-x2k9p   120m         96Mi`;
 
-  const rows = texts(terminalRows(terminal([command("top; get", output)]), { columns: 70, rows: 9 }));
+  const rows = texts(terminalRows(terminal([command("get; top", output)]), { columns: 70, rows: 9 }));
 
-  assert.equal(rows[2].indexOf("96Mi"), rows[1].indexOf("MEMORY"));
-  assert.equal(rows[4].indexOf("8"), rows[3].indexOf("REPLICAS"));
+  assert.equal(rows[2].indexOf("8"), rows[1].indexOf("REPLICAS"));
+  assert.equal(rows[4].indexOf("96Mi"), rows[3].indexOf("MEMORY"));
 });
 
 test("long output keeps its start and its end, or else its marked line", () => {

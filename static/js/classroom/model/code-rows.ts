@@ -11,7 +11,8 @@ import { isMirrorGap, keyLines, oneObject, withoutMinorFields } from "./describe
 
 /** Hangul, CJK and emoji take two cells. */
 const DOUBLE_WIDTH = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uff00-\uff60\u{1f300}-\u{1faff}]/u;
-const TABLE_HEADER = /^[A-Z][A-Z\d()%/ -]* {2,}[A-Z][A-Z\d()%/ -]*$/;
+/** Headings are in capitals, apart from a unit, as in `CPU(cores)`. */
+const TABLE_HEADER = /^(?=.*\S {2,}[A-Z])[A-Z](?:[A-Z\d()%/ -]|\([a-z]+\))*$/;
 const KEPT_COLUMNS = ["NAME", "READY", "STATUS", "TARGETS", "REPLICAS"];
 const SPARE_COLUMNS = ["AGE", "CREATED", "COMMAND", "LAST SEEN"];
 /** These go only if the table is still too wide without its spare and uniform columns. */

@@ -54,6 +54,8 @@ function Poll({ state, question }: { state: ClassState; question: Question }): V
   const { stage, took } = question;
   // The console knows the votes earlier, and its preview mustn't show them.
   const hasVotes = isRevealed(question);
+  // The real choices get the band's width. Students find "I don't know" on their own screens.
+  const answers = answersOf(question).filter(({ letter }) => hasVotes || letter !== UNKNOWN);
   return (
     <>
       <div class={styles.question}>
@@ -65,7 +67,7 @@ function Poll({ state, question }: { state: ClassState; question: Question }): V
         )}
       </div>
       <ol class={styles.choices} data-poll={stage}>
-        {answersOf(question).map(({ letter, text, count, share, result }) => (
+        {answers.map(({ letter, text, count, share, result }) => (
           <li class={letter === UNKNOWN ? styles.unknown : undefined} data-result={result}>
             {hasVotes && <u style={{ width: `${100 * share}%` }} />}
             <i>{letter.toUpperCase()}</i>

@@ -9,7 +9,7 @@ import { fontLoads } from "../../core/fonts.ts";
 import { useSize } from "../../ui/use-size.ts";
 import type { Size } from "../../views/stage/arrangement.ts";
 import { clock, many, t } from "../../words.js";
-import { isVoting } from "../model/questions.ts";
+import { isRevealed } from "../model/questions.ts";
 import { showsChartAlone, showsProgress } from "../model/screen.ts";
 import { formatCode, localize, withoutScheme } from "../model/text.ts";
 import type { Viewer } from "../viewer.ts";
@@ -28,7 +28,7 @@ const RESERVED_HEIGHT = 440;
 /** Above this speed, the footer says that time is sped up. */
 const FAST_SPEED = 1.5;
 /** Text shrinks through these font sizes until it fits. */
-const TEXT_SIZES_PX = [36, 32, 30, 28, 26, 24];
+const TEXT_SIZES_PX = [36, 34, 32, 30, 28];
 
 interface Props {
   viewer: Viewer;
@@ -99,9 +99,9 @@ function FittedText({
     text.style.maxHeight = "";
     for (const size of TEXT_SIZES_PX) {
       text.style.fontSize = `${size}px`;
-      if (text.scrollHeight <= text.clientHeight) return;
+      if (text.scrollHeight <= text.clientHeight) break;
     }
-    // The picture can shrink further, and text can't.
+    // Text that's still too long takes room from the picture, so it's never cut.
     text.style.maxHeight = "none";
   });
   return (
@@ -139,11 +139,15 @@ function Footer({
           {t("Fast-forwarding")} {time}
         </>
       );
-    if (isVoting(state.question))
+    const { question } = state;
+    if (question && !isRevealed(question))
       return (
         <span data-vote-count>
-          {state.question!.stage === "asking" && `${t("Answer on your own screen")} · `}
-          <VoteCount question={state.question!} />
+          {question.stage === "asking" && !question.answered ? (
+            t("Answer on your own screen")
+          ) : (
+            <VoteCount question={question} />
+          )}
         </span>
       );
     if (state.lead) return t("{name} is controlling the shared lab", state.lead);

@@ -61,7 +61,7 @@ function Lobby({
 
 function Ending({ room }: { room: Room }): VNode {
   const { correct = 0, of = 0 } = room.you?.score ?? {};
-  const { homework = [] } = room.state;
+  const { homework } = room.state;
   return (
     <>
       {sentence(t("The class has ended"))}

@@ -136,7 +136,9 @@ export default function AutoscalerCloseUp({ words }: FigureProps): VNode {
           <div class={styles.lines}>
             {showsRequest && (
               <p data-line-of="request" style={{ bottom: percent(metric.full / top) }}>
-                <span data-term="requests">{t("100% of request")}</span>
+                <span data-term="requests">
+                  {isExplained ? t("100% of request") : t("{resource} request", { resource: metric.name })}
+                </span>
               </p>
             )}
             {metric.target > 0 && (
