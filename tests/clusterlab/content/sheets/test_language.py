@@ -191,7 +191,7 @@ def test_bookmarks_copies_and_pages() -> None:
         ("open javascript://alert(1)", "not a valid URL"),
         ("$ wait forever", 'start a line with "wait 30s"'),
         (f"copy {'x' * (limits.TASK_LETTERS_MAX + 1)}", "too long"),
-        ('until pods("web"', "missing '\\)' at '<EOF>'$"),
+        ('until pods("web"', "missing '\\)'$"),
         ("until pods(“web”).size() == 0", "curly quotes"),
         ('kubectl patch deploy web -p ‘{"a": (1)}’', "curly quotes"),
     ],
