@@ -12,6 +12,8 @@ import { Prompter } from "./prompter.tsx";
 import { SheetWarnings } from "./sheet-warnings.tsx";
 import { Students } from "./students.tsx";
 
+const BUTTONS = ":is(#class-head, #prompter, #controls) :is(button, a, summary)";
+
 export function ConsolePage({ desk }: DeskProps): VNode {
   const { room, viewer, shared } = desk;
   const problem =
@@ -37,7 +39,7 @@ export function ConsolePage({ desk }: DeskProps): VNode {
 
 /** After a click on one of the console's buttons, Space and the remote's keys belong to the lab again. */
 function releaseFocus({ detail, target }: MouseEvent): void {
-  const isButton = (target as Element).closest(":is(#class-head, #prompter, #controls) :is(button, a)");
-  // The button may have moved the focus to the terminal, or to its menu's summary.
-  if (detail && isButton) document.activeElement?.closest<HTMLElement>("button, a, summary")?.blur();
+  // The button may have moved the focus to the terminal, to a dialog, or to its menu's summary.
+  const focused = document.activeElement as HTMLElement;
+  if (detail && (target as Element).closest("button, a") && focused.matches(BUTTONS)) focused.blur();
 }
