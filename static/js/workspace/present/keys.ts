@@ -18,8 +18,8 @@ export interface Controls {
 
 type Action = (() => void) | undefined;
 
-/** A lever is a group of radio buttons, and the remote has to work after a pull. */
-const FIELDS = "input:not([type=radio]), textarea, select, dialog, #editor";
+/** A lever is radio buttons or a slider, and the remote has to work after a pull. */
+const FIELDS = "input:not([type=radio], [type=range]), textarea, select, dialog, #editor";
 
 /** Close one thing, starting with the innermost. */
 function closeOne({ presentation, onExit }: Controls, target: HTMLElement): void {
