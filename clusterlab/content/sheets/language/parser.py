@@ -215,7 +215,7 @@ def _read_line(draft: Draft, line: Line) -> None:
 
 def _start_cue(draft: Draft, line: Line) -> None:
     is_first, start = draft.is_in_scene_heading, draft.sheet.scene_at(len(draft.sheet.cues)).start
-    draft.sheet.cues.append(Cue(line.number, restart="" if is_first else None, together=is_first))
+    draft.sheet.cues.append(Cue(line.number, restart="" if is_first else None))
     draft.sources.append(CueSource())
     if not re.fullmatch("[0-9]{0,3}", line.rest):
         text = gettext('Expected a minute, as in "cue 15", but found "{text}".')
