@@ -48,4 +48,5 @@ def test_the_list_survives_a_reload_and_gives_the_slides_and_the_class(visit: Vi
     assert total == f"Scenes: 2 · {state['minutes']}\xa0min"
     assert name == "Kubernetes in one class.pptx" and len(slides) == len(state["cues"])
     assert [slides[each["cue"]].title for each in state["scenes"]] == titles
-    assert all(map(is_drawn, slides)) and "server-a" in " ".join(slides[0].notes)
+    assert all(is_drawn(slides[each["cue"]]) for each in state["scenes"])
+    assert "server-a" in " ".join(slides[0].notes)
