@@ -74,6 +74,7 @@ def test_a_replay_opens_the_close_up_that_its_cue_or_its_viewer_chooses(visit: V
     page.keyboard.press("End")
 
     expect(claim).to_contain_text("worker-3’s operating system")
+    expect(page.locator("[data-heading]")).to_contain_text("control plane")
     expect(page.locator("[data-lever]")).to_have_count(0)
 
 

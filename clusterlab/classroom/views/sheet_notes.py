@@ -28,7 +28,7 @@ def build_notes(sheet: Sheet, language: str) -> Fields:
         "lesson_name": sheet.edition.name if sheet.edition else "",
         "cues": [
             _cue(cue, sheet, language)
-            | ({"scene": titles[n], "restarts": False} if n in titles else {})
+            | ({"scene": titles[n], "restarts": False, "is_together": False} if n in titles else {})
             for n, cue in enumerate(sheet.cues)
         ],
     }

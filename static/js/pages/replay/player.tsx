@@ -8,6 +8,7 @@ import { ClusterPicture } from "../../views/cluster-picture.tsx";
 import { t } from "../../words.js";
 import { viewOf } from "../../workspace/why/step-picture.ts";
 import { ChapterBar } from "./chapter-bar.tsx";
+import { localize } from "./format.ts";
 import type { Playback } from "./playback.ts";
 import styles from "./player.module.css";
 import { stopsOf } from "./stops.ts";
@@ -26,6 +27,7 @@ export function Player({ playback, tryUrl }: { playback: Playback; tryUrl?: stri
     <div ref={screen} class={styles.screen}>
       <h1 class="unseen">{document.title}</h1>
       <div class={styles.player} style={{ "--scale": scale }} data-phone={isPhone || undefined}>
+        <CloseUpCaption playback={playback} />
         <Picture playback={playback} isProjected={!isPhone} />
         <Terminal playback={playback} />
         {playback.replay.is_partial && !playback.chapterIndex && (
@@ -35,6 +37,17 @@ export function Player({ playback, tryUrl }: { playback: Playback; tryUrl?: stri
       </div>
       {playback.isBlank && <div class={styles.blank} data-blank onClick={() => (playback.isBlank = false)} />}
     </div>
+  );
+}
+
+/** The stage draws the author's caption, but a close-up has no place for it. */
+function CloseUpCaption({ playback: { chapter, store } }: { playback: Playback }): VNode | null {
+  const text = localize(chapter.caption);
+  if (!text || !chapter.close_up || !store.closeUp) return null;
+  return (
+    <p class={styles.heading} data-announce data-heading>
+      <b>{text}</b> {localize(chapter.detail ?? {})}
+    </p>
   );
 }
 

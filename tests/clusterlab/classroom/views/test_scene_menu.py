@@ -63,6 +63,7 @@ def test_the_notes_and_a_copy_follow_the_list() -> None:
     browser.post("/teach/library/copy", MAIN | {"scene": ["service", "pod"]})
 
     assert re.findall(r'class="scene">(.*?)<', notes) == ["Services", "Pods"]
+    assert "come back" not in notes and "The lab resets" not in notes
     assert "Close-up: <code>Service cart" in notes and "<b>Owner:</b>" in notes
     assert re.findall(r"(?m)^scene (.*)", LibraryFile.objects.get().text) == ["service", "pod"]
     assert browser.get("/teach/notes/kubernetes?scene=nope").status_code == 404
