@@ -92,10 +92,8 @@ def _next(command: Command) -> None:
     match next_action(room, command.sheet, question):
         case "start":
             start_class(room, command.sheet)
-        case "end" if room.mode == Classroom.OWN and not was_covered:
-            _come_together(command)
-        case "end" if question is not None and not was_covered:
-            question_actions.run_or_dismiss(command, question)
+        case "end" if not was_covered:
+            _finish_activity(command, question)
         case "wait" | "end":
             # On a remote nobody sees that there is nothing to press, and it ends no class.
             return
@@ -116,6 +114,14 @@ def _next(command: Command) -> None:
             polls.reveal_votes(question, command.sheet)
         case _:
             _enter(command, room.cue + 1)
+
+
+def _finish_activity(command: Command, question: Question | None) -> None:
+    """After the last cue, finish the hand-out or the question that the class is in."""
+    if command.room.mode == Classroom.OWN:
+        _come_together(command)
+    elif question is not None:
+        question_actions.run_or_dismiss(command, question)
 
 
 def _check_number(command: Command) -> None:
