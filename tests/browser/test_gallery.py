@@ -208,7 +208,7 @@ def test_the_gallery_records_a_lesson_and_the_picture_that_it_reviews(
     lesson = "build-once-run-anywhere"
     show(page, lesson, "push/do")
     expect(page.locator("[data-name=registry]")).to_have_text(
-        re.compile(r"^\s*shop\.local\s*python\s*$")
+        re.compile(r"^\s*Registry\s*shop\.local\s*python\s*$")
     )
 
     review = next(each for each in all_lessons()[lesson].positions() if each.endswith("/recall"))
