@@ -13,7 +13,7 @@ pytestmark = pytest.mark.slow
 SCENES = (
     ("Why an orchestrator", "Machine", "c"),
     ("The Ingress", "Service", "b"),
-    ("Pods", "Pod", "a"),
+    ("Services", "Service", "b"),
 )
 """Each scene's title, a kind that its picture has, and its right answer."""
 

@@ -65,7 +65,8 @@ def open_lab(sheet: Sheet, cue: int) -> Link:
         return forks.adopt_lab(*_set_up(task))
     lesson = sheet.edition
     if lesson is None:
-        return lifecycle.open_lab(sheet.scene_at(cue).scenario)
+        scene = sheet.scene_at(cue)
+        return lifecycle.open_lab(scene.scenario, content=scene.content)
     found = lesson.structure.step(sheet.cues[cue].restart or "")
     setup: LabSetup = (found.lab if found else None) or lesson.structure.lab
     return lifecycle.open_lab(setup.scenario, content=lesson_scenario(lesson, setup))

@@ -1,5 +1,6 @@
 """Data model of a parsed cue sheet. The parser is in language/."""
 
+from functools import cache
 from typing import Any
 
 import msgspec
@@ -10,6 +11,8 @@ from clusterlab.content.lessons.schema import Step
 from clusterlab.content.tasks.registry import all_tasks
 from clusterlab.content.tasks.schema import Task
 from clusterlab.content.texts import Text
+from clusterlab.transactions import unlocked
+from simulation.scenarios import catalogue
 
 Body = list[Text]
 """Paragraphs, as lessons have them."""
@@ -155,6 +158,17 @@ class SheetScene(msgspec.Struct):
     minutes: int = 0
     homework: list[str] = []
     """The names of the lessons that practice it."""
+
+    @property
+    def content(self) -> str:
+        """The text of its lab's scenario. It's a free lab's, but a sheet without scenes has no load balancers."""
+        return _read_scenario(self.scenario, is_free=bool(self.name))
+
+
+@cache
+@unlocked
+def _read_scenario(name: str, is_free: bool) -> str:
+    return catalogue.free_lab_content(name) if is_free else catalogue.content_of(name)
 
 
 class Sheet(msgspec.Struct):

@@ -26,7 +26,6 @@ from simulation.lab.conditions.observer import Observer
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import RefusedCommand
 from simulation.lab.setup.school_images import with_school_images
-from simulation.scenarios import catalogue
 from simulation.scenarios.examples import attach_examples
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import Runner, Snapshot, first_snapshot
@@ -61,8 +60,8 @@ class Meters:
 def scenario_of(draft: Draft, cue: int) -> tuple[str, str]:
     """Return the name and the text of the scenario of a new lab at a cue."""
     if draft.lesson is None:
-        name = draft.sheet.scene_at(cue).scenario
-        return name, catalogue.content_of(name)
+        scene = draft.sheet.scene_at(cue)
+        return scene.scenario, scene.content
     found = draft.lesson.structure.step(draft.sheet.cues[cue].restart or "")
     setup = (found.lab if found else None) or draft.lesson.structure.lab
     return setup.scenario, lesson_scenario(draft.lesson, setup)
