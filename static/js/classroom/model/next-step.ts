@@ -227,7 +227,9 @@ const KINDS: Partial<Record<ReturnType<typeof kindOf>, (cue: CueSummary) => stri
 export function cueTitle(cue: CueSummary): Text {
   const shown = firstParagraph(cue.shown);
   if (shown.length && (cue.kind === "recall" || cue.reveal)) return [["text", `${t("Answer to:")} `], ...shown];
-  if (shown.length) return shown;
+  // A cue without text is otherwise named by its command, which says less than its note.
+  if (shown.length)
+    return shown.length === 1 && shown[0][0] === "code" && cue.lines.length ? firstParagraph(cue.about) : shown;
   const action = KINDS[kindOf(cue)]?.(cue);
   if (action) return [["text", action]];
   return firstParagraph(cue.about).length

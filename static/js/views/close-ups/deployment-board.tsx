@@ -50,6 +50,7 @@ export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
       ? looks
       : Array.from({ length: scaled(have) }, (_, i): Look => (i < scaled(ready) ? "ready" : "waiting"));
   const made = gap?.made.length ?? 0;
+  const starting = Math.min(made, have - ready);
   return (
     <Board names={[`deployment/${name}`]} class={styles.board} style={{ "--app": color, "--cubes": scaled(all) || 1 }}>
       <Thing object={["Deployment", `${row.ns}/${name}`]} names={[]} class={styles.title}>
@@ -64,13 +65,17 @@ export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
             <i key={i} data-look={had[i]} data-made={(made > 0 && i >= scaled(have) - scaled(made)) || undefined} />
           ))}
         </span>
-        <p data-side="have" style={{ "--span": scaled(have - made) }}>
+        <p data-side="have" style={{ "--span": scaled(have - starting) }}>
           <span>{t("Has")}</span>{" "}
           <b data-have data-level={have < want ? "warn" : undefined}>
-            {number(have - made)}
+            {number(have - starting)}
           </b>
-          {made > 0 && <b data-made> +{number(made)}</b>}
-          {made > 0 && ready < have && <span data-made>{t("starting")}</span>}
+          {starting > 0 && (
+            <>
+              <b data-made> +{number(starting)}</b>
+              <span data-made>{t("starting")}</span>
+            </>
+          )}
           {((ready !== have && !gap) || shows.details) && !shows.replicaSets && (
             <em>{t("{ready} of {wanted} ready", { ready: number(ready), wanted: number(have) })}</em>
           )}

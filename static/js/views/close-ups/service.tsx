@@ -135,7 +135,7 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
               <b>{health.text}</b>
             </Thing>
           )}
-          {row?.type === "LoadBalancer" && (isOutside || store.hasDetails) && (
+          {row?.type === "LoadBalancer" && (isOutside || subject || store.hasDetails) && (
             <Board names={["balancer"]} isVacant={!row.external_ip}>
               <b>{t("Load balancer")}</b> <code>{row.external_ip || "<pending>"}</code>
             </Board>
