@@ -1,10 +1,8 @@
 """Base WebSocket consumer that handles messages sequentially, in the connection's task."""
 
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
 from typing import Any
 
-from channels.exceptions import StopConsumer
 from channels.generic.websocket import AsyncWebsocketConsumer
 
 from clusterlab.labs import limits, traffic
@@ -26,13 +24,15 @@ class SequentialConsumer(AsyncWebsocketConsumer):
 
     async def take_all(self, receive: Callable[[], Awaitable[Any]]) -> None:
         """Handle incoming messages until the connection closes."""
-        with traffic.this_process.open_socket(), suppress(StopConsumer):
+        with traffic.this_process.open_socket():
             while True:
                 message = await receive()
                 if message["type"] == "websocket.receive":
                     await self.receive(message.get("text"), message.get("bytes"))
+                elif message["type"] == "websocket.connect":
+                    await self.connect()
                 else:
-                    await self.dispatch(message)
+                    return
 
     async def _refuse(self, id: str, reason: Reason) -> None:
         await self.tell(text_message(build_refusal(id, reason)))

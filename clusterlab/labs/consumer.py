@@ -17,14 +17,12 @@ from urllib.parse import parse_qs
 import redis
 from autobahn.exception import Disconnected
 from django.db import DatabaseError, InterfaceError
-from django.utils import timezone
 from msgspec.structs import replace
 
 from clusterlab import clock
 from clusterlab.labs import limits, traffic
 from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import ACK_TIMEOUT, BACKEND_UNAVAILABLE, MOVED, NOT_FOUND
-from clusterlab.labs.closed_labs import CLOSED_BY_EXAM, find_closed
 from clusterlab.labs.example_downloads import attach_downloads
 from clusterlab.labs.hub import LabFeed, get_hub
 from clusterlab.labs.link_checks import build_farewell
@@ -44,25 +42,10 @@ from clusterlab.runtime.failover.ownership import stop_reason
 from clusterlab.runtime.labs.lifecycle import restart
 from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.models import Link
-from clusterlab.runtime.storage.retention import record_visit
 from simulation.kernel.reasons import Reason, Refused
 
 log = logging.getLogger(__name__)
 RESUME_PERIOD_S = 0.5
-
-
-@in_thread
-def find_link(lab: str, secret: str) -> Link | None:
-    """Return the link that opens a lab, if the secret is right. Raise Refused if the lab is closed."""
-    link = Link.find(lab, secret, is_socket=True)
-    if link is not None and find_closed([link.lab_id]):
-        raise Refused(CLOSED_BY_EXAM)
-    # Record one visit per day, not per socket. SQLite has a single writer, and a whole class reconnects together.
-    if link is not None and link.lab.visited_on < timezone.localdate():
-        # A busy database must not lock a visitor out. The next visit will be recorded instead.
-        with contextlib.suppress(DatabaseError):
-            record_visit(link.lab_id)
-    return link
 
 
 class LabConsumer(SequentialConsumer):
@@ -110,7 +93,7 @@ class LabConsumer(SequentialConsumer):
         # queue for the database.
         await self.accept()
         try:
-            link = await find_link(self.lab, query.get("k", [""])[0])
+            link = await get_hub().links.find(self.lab, query.get("k", [""])[0])
         except Refused as refused:
             await self.tell(build_farewell(refused.reason))
             await self.close(NOT_FOUND)

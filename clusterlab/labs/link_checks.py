@@ -8,6 +8,7 @@ from typing import Protocol
 
 from autobahn.exception import Disconnected
 from django.db import DatabaseError, InterfaceError
+from django.utils import timezone
 
 from clusterlab.labs import limits
 from clusterlab.labs.close_codes import NOT_FOUND
@@ -15,6 +16,7 @@ from clusterlab.labs.closed_labs import CLOSED_BY_EXAM, find_closed
 from clusterlab.labs.threads import Batcher, in_thread
 from clusterlab.labs.wire import OutgoingMessage, text_message
 from clusterlab.runtime.models import Link
+from clusterlab.runtime.storage.retention import record_visit
 from simulation.kernel.reasons import Reason, Refused
 
 log = logging.getLogger(__name__)
@@ -38,7 +40,19 @@ class LinkChecker:
     """Checks the sockets of one web process. Labs stay open during a database outage."""
 
     def __init__(self) -> None:
-        self._batches: Batcher[LinkedSocket] = Batcher(_refresh_roles)
+        self._batches: Batcher[LinkedSocket, None] = Batcher(_refresh_roles)
+        self._lookups: Batcher[tuple[str, str], Link | None] = Batcher(_find_links)
+
+    async def find(self, lab: str, secret: str) -> Link | None:
+        """Return the link that opens a lab, if the secret is right. Raise Refused if the lab is closed."""
+        link = await self._lookups.add((lab, secret))
+        # Record one visit per day, not per socket. SQLite has a single writer, and a whole class reconnects together.
+        if link is not None and link.lab.visited_on < timezone.localdate():
+            link.lab.visited_on = timezone.localdate()
+            # A busy database must not lock a visitor out. The next visit will be recorded instead.
+            with contextlib.suppress(DatabaseError):
+                await in_thread(record_visit)(link.lab_id)
+        return link
 
     async def check(self, socket: LinkedSocket) -> None:
         """Check one socket now."""
@@ -67,6 +81,16 @@ async def _check_all(sockets: list[LinkedSocket]) -> None:
     for socket, problem in zip(sockets, problems, strict=True):
         if problem is not None:
             await _close(socket, problem)
+
+
+def _find_links(wanted: list[tuple[str, str]]) -> list[Link | Exception | None]:
+    """Look up each link once. A whole class brings the same one when its scene changes."""
+    links = {each: Link.find(*each, is_socket=True) for each in set(wanted)}
+    closed = find_closed({link.lab_id for link in links.values() if link})
+    return [
+        Refused(CLOSED_BY_EXAM) if link and link.lab_id in closed else link
+        for link in map(links.get, wanted)
+    ]
 
 
 def _refresh_roles(sockets: list[LinkedSocket]) -> list[Exception | None]:

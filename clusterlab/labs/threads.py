@@ -15,6 +15,7 @@ from clusterlab import clock
 from clusterlab.labs import limits
 
 Item = TypeVar("Item")
+Result = TypeVar("Result")
 
 
 def in_thread(function: Callable[..., Any], pool: ThreadPoolExecutor | None = None) -> Any:
@@ -59,38 +60,38 @@ def wait_for_writes() -> None:
         _writing.release()
 
 
-class Batcher(Generic[Item]):
+class Batcher(Generic[Item, Result]):
     """Groups concurrent requests from many sockets into batches, and runs each batch in one thread.
 
     The first request doesn't wait for others. Everything that arrives while a batch is running forms the next
     batch.
     """
 
-    def __init__(self, do: Callable[[list[Item]], list[Exception | None]]) -> None:
+    def __init__(self, do: Callable[[list[Item]], list[Result | Exception]]) -> None:
         self._do = in_thread(do)
-        self._waiting: list[tuple[Item, asyncio.Future[None]]] = []
+        self._waiting: list[tuple[Item, asyncio.Future[Result]]] = []
         self._task: asyncio.Task[None] | None = None
 
-    async def add(self, item: Item) -> None:
-        """Add an item to the next batch, and wait for it. Raise the item's error if it failed."""
-        done: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+    async def add(self, item: Item) -> Result:
+        """Add an item to the next batch, and return its result. Raise the item's error if it failed."""
+        done: asyncio.Future[Result] = asyncio.get_running_loop().create_future()
         self._waiting.append((item, done))
         if self._task is None or self._task.done():
             self._task = asyncio.create_task(self._work())
-        await done
+        return await done
 
     async def _work(self) -> None:
         while self._waiting:
             batch, self._waiting = self._waiting, []
             try:
-                problems = await self._do([item for item, _ in batch])
+                results = await self._do([item for item, _ in batch])
             except Exception as error:
-                problems = [error] * len(batch)
-            for (_, done), problem in zip(batch, problems, strict=True):
+                results = [error] * len(batch)
+            for (_, done), result in zip(batch, results, strict=True):
                 # The future is already canceled if its page was closed during the batch.
                 if done.done():
                     continue
-                if problem is None:
-                    done.set_result(None)
+                if isinstance(result, Exception):
+                    done.set_exception(result)
                 else:
-                    done.set_exception(problem)
+                    done.set_result(result)

@@ -49,7 +49,9 @@ class ScreenGroup:
     def __init__(self, id: str) -> None:
         self.id = id
         self.sockets: set[Screen] = set()
-        self.answers: Batcher[vote_batches.Answer] = Batcher(partial(vote_batches.record_votes, id))
+        self.answers: Batcher[vote_batches.Answer, None] = Batcher(
+            partial(vote_batches.record_votes, id)
+        )
         self.news = asyncio.Event()
         self.mirror = MirrorFeed(id, self.sockets)
         self.task: asyncio.Task[None] | None = None

@@ -7,6 +7,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, closing
 from datetime import date
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from asgiref.sync import sync_to_async
@@ -221,6 +222,23 @@ async def first_words(link: Link) -> dict[str, Any]:
     socket = await connect(link)
     response = await socket.receive_output()
     return json.loads(response["text"]) if "text" in response else response
+
+
+async def test_visitors_who_arrive_together_share_a_lookup_and_keep_their_own_roles(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    owner = await sync_to_async(open_lab)()
+    viewer = await Link.objects.aget(lab=owner.lab, role=Link.VIEWER)
+    lookups = Mock(wraps=Link.find)
+    monkeypatch.setattr(Link, "find", lookups)
+    secrets = [owner.secret, "x" * len(owner.secret), *[viewer.secret] * 20]
+
+    links = await asyncio.gather(
+        *(hubs.get_hub().links.find(owner.lab_id, each) for each in secrets)
+    )
+
+    assert links == [owner, None, *[viewer] * 20]
+    assert lookups.call_count == 3
 
 
 async def test_a_database_that_is_busy_writing_turns_no_visitor_away(
