@@ -27,6 +27,7 @@ STUDENTS = {
     "en": ("Alex", "Priya", "Marco"),
     "ko": ("민준", "서연", "도윤"),
 }
+SCENE = {"en": "A worker dies", "ko": "워커 노드가 꺼지면"}
 FLAGS = [
     "--no-sandbox",
     "--disable-gpu",
@@ -199,7 +200,7 @@ def capture_setup(browser: Browser, site: Site, language: str) -> bytes:
 
 
 def capture_class(browser: Browser, site: Site, language: str) -> bytes:
-    """Teach the shipped class up to its first question, and capture the instructor's console."""
+    """Teach the chapter up to its question about a dead worker, and capture the instructor's console."""
     console = open_page(browser, site, language)
     console.goto(site.setup_path())
     # Once the account exists, the link leads to the sign-in form.
@@ -207,8 +208,7 @@ def capture_class(browser: Browser, site: Site, language: str) -> bytes:
     for field in console.locator("[type=password]").all():
         field.fill(PASSWORD)
     console.locator("main .primary").click()
-    console.locator("details:has([value='sheet:a-node-dies']) > summary").click()
-    console.locator('[data-teach][value="sheet:a-node-dies"]').click()
+    console.locator("#teach-scenes").click()
     code = "".join(console.locator("#poster [data-code]").inner_text().split())
     students = [open_page(browser, site, language) for _ in STUDENTS[language]]
     for student, name in zip(students, STUDENTS[language], strict=True):
@@ -219,6 +219,9 @@ def capture_class(browser: Browser, site: Site, language: str) -> bytes:
         expect(student.locator("#column .sentence")).to_contain_text(name)
     console.locator("#next").click()
     expect(console.locator("#poster")).to_have_count(0)
+    console.locator("#go-to").click()
+    console.locator("#dialog").get_by_role("button", name=SCENE[language]).click()
+    expect(students[0].get_by_text(SCENE[language], exact=True)).to_be_visible()
     console.locator("#next:not([aria-disabled])").click()
     for student, answer in zip(students, "aba", strict=True):
         student.locator(f'input[value="{answer}"]').check(force=True)
