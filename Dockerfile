@@ -1,4 +1,4 @@
-FROM python:3.13-slim-trixie AS build
+FROM python:3.14-slim-trixie AS build
 WORKDIR /srv/clusterlab
 COPY requirements.txt requirements-node.txt ./
 # Node only bundles the pages, so it's installed outside the folder that the image gets.
@@ -14,7 +14,7 @@ RUN .venv/bin/python -m compileall -q clusterlab simulation && .venv/bin/python 
 RUN .venv/bin/python manage.py shell -v 0 -c "from clusterlab.preload import preload; from clusterlab.content.tasks.registry import all_tasks; preload(); all_tasks()"
 RUN chmod -R a+rX .
 
-FROM python:3.13-slim-trixie
+FROM python:3.14-slim-trixie
 WORKDIR /srv/clusterlab
 COPY --from=build /srv/clusterlab .
 RUN useradd --create-home --uid 1000 clusterlab && install -d -o clusterlab .run

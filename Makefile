@@ -1,4 +1,4 @@
-# `make run` starts ClusterLab, and `make test` tests it. Both need only Python 3.11 to 3.14.
+# `make run` starts ClusterLab, and `make test` tests it. Both need only Python 3.14.
 # Browser tests need Chromium. `make test` installs it if it can, and otherwise reports them as skipped.
 PYTHON ?= python3
 VENV := .venv
@@ -7,7 +7,7 @@ PYTEST := $(BIN)/python -m pytest --dist=loadgroup --no-loadscope-reorder
 # tests/scheduler.py chooses the number of workers, and tests/lanes.py has the lanes.
 PARALLEL := -n auto --durations=12 $(if $(LANE),--lane $(LANE))
 ARGS ?=
-RESOLUTION := --universal --python-version 3.11
+RESOLUTION := --universal --python-version 3.14
 LOCK := --quiet $(RESOLUTION) --no-annotate --no-emit-index-url --no-emit-find-links
 
 # ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.

@@ -5,10 +5,6 @@ updates:
     schedule: {interval: weekly}
     groups:
       python: {patterns: ["*"], update-types: [minor, patch]}
-    ignore:
-      # Stay on the long-term support series.
-      - dependency-name: django
-        update-types: ["version-update:semver-major", "version-update:semver-minor"]
 
   - package-ecosystem: npm
     directories: [/, /tools/eslint]
@@ -22,7 +18,7 @@ updates:
     ignore:
       # Operators build this image themselves.
       - dependency-name: clusterlab
-      # Django has to support a Python series first.
+      # Every package needs a wheel for a Python series first.
       - dependency-name: python
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       # A new major version can't open an existing site's data directory.

@@ -39,7 +39,7 @@ class Withheld(NamedTuple):
     review: str = ""
     """The review of an alert that a class has handed out."""
 
-    def merge(self, other: "Withheld") -> "Withheld":
+    def merge(self, other: Withheld) -> Withheld:
         """Return what either withholds. These reasons come first."""
         return Withheld(*(mine or theirs for mine, theirs in zip(self, other, strict=True)))
 
@@ -96,7 +96,7 @@ def disclose(
             .merge(Withheld(before, files=before))
         )
 
-    return list(map(decide, exercises, names, earlier))
+    return list(map(decide, exercises, names, earlier, strict=False))
 
 
 def withheld_from(

@@ -26,7 +26,7 @@ class ExamRule:
         route.exam_rule = self
         return route
 
-    def with_error(self, message: str) -> "ExamRule":
+    def with_error(self, message: str) -> ExamRule:
         """Return the same rule for a route that returns JSON. The message is translated for each request."""
         return replace(self, refuse=lambda _: JsonResponse({"error": gettext(message)}, status=409))
 

@@ -57,7 +57,7 @@ def _redact_if_random(word: re.Match[str]) -> str:
 def _configured_secrets() -> list[str]:
     values = (
         settings.SECRET_KEY,
-        settings.EMAIL_HOST_PASSWORD,
+        settings.MAIL_SERVER["password"],
         settings.METRICS_TOKEN,
         settings.DATABASES["default"].get("PASSWORD"),
         os.environ.get("PGPASSWORD"),
@@ -92,7 +92,7 @@ def configure(config: dict[str, Any]) -> None:
     logging.setLogRecordFactory(RedactedRecord)
     if sys.excepthook is sys.__excepthook__:
         sys.excepthook = _print_uncaught
-    if threading.excepthook is threading.__excepthook__:  # type: ignore[attr-defined]
+    if threading.excepthook is threading.__excepthook__:
         threading.excepthook = _print_uncaught_in_thread
     if access := sys.modules.get("daphne.access"):
         _redact_access_log(access.AccessLogGenerator)

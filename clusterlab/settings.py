@@ -354,17 +354,23 @@ AUTH_PASSWORD_VALIDATORS = [
     {"NAME": "clusterlab.accounts.sign_in.LongEnough"},
     {"NAME": "django.contrib.auth.password_validation.CommonPasswordValidator"},
 ]
-EMAIL_HOST = os.environ.get("EMAIL_HOST", "")
+_MAIL_HOST, _MAIL_PORT = os.environ.get("EMAIL_HOST", ""), _number("EMAIL_PORT", 25)
+_IS_MAIL_LOCAL = _MAIL_HOST.lower() in ("localhost", "127.0.0.1", "::1")
+MAIL_SERVER = {
+    "host": _MAIL_HOST,
+    "port": _MAIL_PORT,
+    "username": os.environ.get("EMAIL_HOST_USER", ""),
+    "password": os.environ.get("EMAIL_HOST_PASSWORD", ""),
+    # On port 465, the server expects TLS from the first byte instead of STARTTLS (RFC 8314).
+    "use_ssl": _MAIL_PORT == 465,
+    # Mail carries sign-in links and the server's password, so it's encrypted whenever it leaves this machine.
+    "use_tls": _is_on("EMAIL_USE_TLS", default=not _IS_MAIL_LOCAL) and _MAIL_PORT != 465,
+    "timeout": 10,
+}
 """With a mail server, an instructor who forgot the password gets a link."""
-EMAIL_PORT = _number("EMAIL_PORT", 25)
-EMAIL_HOST_USER = os.environ.get("EMAIL_HOST_USER", "")
-EMAIL_HOST_PASSWORD = os.environ.get("EMAIL_HOST_PASSWORD", "")
-EMAIL_USE_SSL = EMAIL_PORT == 465
-"""On port 465, the server expects TLS from the first byte instead of STARTTLS (RFC 8314)."""
-_IS_MAIL_LOCAL = EMAIL_HOST.lower() in ("localhost", "127.0.0.1", "::1")
-EMAIL_USE_TLS = _is_on("EMAIL_USE_TLS", default=not _IS_MAIL_LOCAL) and not EMAIL_USE_SSL
-"""Mail carries sign-in links and the server's password, so it's encrypted whenever it leaves this machine."""
-EMAIL_TIMEOUT = 10
+MAILERS = {
+    "default": {"BACKEND": "django.core.mail.backends.smtp.EmailBackend", "OPTIONS": MAIL_SERVER}
+}
 DEFAULT_FROM_EMAIL = os.environ.get("EMAIL_FROM", "clusterlab@localhost")
 
 LANGUAGE_CODE = "en"

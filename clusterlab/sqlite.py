@@ -3,6 +3,8 @@
 import importlib
 import importlib.util
 import sys
+from functools import partial
+from typing import Any
 
 WAL_RESET_BUG = (((3, 7, 0), (3, 44, 6)), ((3, 45, 0), (3, 50, 7)), ((3, 51, 0), (3, 51, 3)))
 """The versions in which a write that races a checkpoint can corrupt the database, each range up to its fix. See
@@ -18,6 +20,23 @@ def use_bundled_library() -> None:
     if importlib.util.find_spec("pysqlite3"):
         sys.modules["sqlite3"] = importlib.import_module("pysqlite3")
         sys.modules["sqlite3.dbapi2"] = importlib.import_module("pysqlite3.dbapi2")
+        _add_getlimit(sys.modules["sqlite3"])
+
+
+def _add_getlimit(library: Any) -> None:
+    """Add `Connection.getlimit`, which Django calls and pysqlite3 lacks. It reports the build's own limits."""
+
+    class Connection(library.Connection):
+        def getlimit(self, option: str) -> int:
+            if option not in limits:
+                options = (row[0].partition("=") for row in self.execute("PRAGMA compile_options"))
+                limits.update((name, value) for name, _, value in options)
+            return int(limits[option])
+
+    limits: dict[str, str] = {}
+    library.SQLITE_LIMIT_COLUMN = "MAX_COLUMN"
+    library.SQLITE_LIMIT_VARIABLE_NUMBER = "MAX_VARIABLE_NUMBER"
+    library.dbapi2.connect = partial(library.connect, factory=Connection)
 
 
 def pragmas(version: tuple[int, ...]) -> str:

@@ -13,14 +13,11 @@ import functools
 from collections.abc import Callable
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from django.db import connection
 
 from clusterlab import limits
-
-Params = ParamSpec("Params")
-Result = TypeVar("Result")
 
 
 @dataclass
@@ -63,7 +60,7 @@ class _Restart(BaseException):
 _scope: ContextVar[_Scope | None] = ContextVar("scope", default=None)
 
 
-def restartable(function: Callable[Params, Result]) -> Callable[Params, Result]:
+def restartable[**Params, Result](function: Callable[Params, Result]) -> Callable[Params, Result]:
     """Mark a function with one transaction. It must be safe to call again after a rollback.
 
     Inside another restartable function's transaction, it's the outer function that restarts.
@@ -90,7 +87,7 @@ def restartable(function: Callable[Params, Result]) -> Callable[Params, Result]:
     return run
 
 
-def unlocked(function: Callable[Params, Result]) -> Callable[Params, Result]:
+def unlocked[**Params, Result](function: Callable[Params, Result]) -> Callable[Params, Result]:
     """Mark slow work. Within a restartable function, it runs once for equal arguments, outside the transaction.
 
     Call it before the transaction to save a restart. It can't see what the transaction has written.

@@ -73,7 +73,7 @@ def read_limit(name: str) -> list[int]:
     """Return the numbers in one of a container's cgroup limits, or nothing if it has no such limit."""
     try:
         return [int(word) for word in (CGROUP / name).read_text().split()]
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return []
 
 

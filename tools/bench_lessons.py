@@ -74,7 +74,7 @@ def measure_course(row: Callable[..., dict[str, Any]]) -> list[dict[str, Any]]:
     ]
 
 
-def _checking_cost(lesson: "Lesson") -> float:
+def _checking_cost(lesson: Lesson) -> float:
     """Return the CPU time that one learner's checks take, as a share of the lesson's length."""
     from clusterlab.content.lessons.proof import SEEDS, Playthrough, without_alternatives
 

@@ -143,8 +143,9 @@ def measure_takeover(row: Callable[..., Row]) -> list[Row]:
             victim.wait()
             house.workers.remove(victim)
             viewer.until(
-                lambda message, epoch=epoch: message.get("epoch", epoch) > epoch
-                and message["t"] in ("snapshot", "delta")
+                lambda message, epoch=epoch: (
+                    message.get("epoch", epoch) > epoch and message["t"] in ("snapshot", "delta")
+                )
             )
             figures.append(time.perf_counter() - begun)
     return [row("Worker killed: a watched lab resumes, worst case", max(figures), "s", 3.0)]

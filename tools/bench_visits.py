@@ -173,7 +173,7 @@ async def _until_all_see(house: Any, links: list[list[str]]) -> float:
                         # Only a picture is large enough to be compressed.
                         if isinstance(raw, bytes) or raw.startswith('{"t":"snapshot"'):
                             return
-            except (ConnectionClosed, OSError):
+            except ConnectionClosed, OSError:
                 await asyncio.sleep(0.2)
 
     begun = time.perf_counter()

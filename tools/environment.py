@@ -17,10 +17,10 @@ import shutil
 import subprocess
 import sys
 
-OLDEST = (3, 11)
+OLDEST = (3, 14)
 NEWEST = (3, 14)
 """The latest Python for which every package has a wheel on every supported system."""
-SUPPORTED = ("python3.14", "python3.13", "python3.12", "python3.11")
+SUPPORTED = ("python3.14", "python3.15")
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FOLDER = os.path.join(ROOT, ".venv")
 NOT_ON_WINDOWS = (
@@ -28,7 +28,7 @@ NOT_ON_WINDOWS = (
     "as described in docs/running.md."
 )
 PIP_INSTALL = ("-m", "pip", "install", "--quiet", "--disable-pip-version-check")
-UV = "uv==0.13.15"
+UV = "uv==0.14.1"
 PIP_TO_UV = {
     "index-url": ("UV_INDEX_URL", None),
     "extra-index-url": ("UV_EXTRA_INDEX_URL", " "),
@@ -80,7 +80,7 @@ def run(argv, env=None):
 
 
 def version_of(python):
-    """Return a Python's version, such as "3.11", or an empty string if it doesn't run.
+    """Return a Python's version, such as "3.14", or an empty string if it doesn't run.
 
     Version managers put a shim on PATH for every Python, whether it's installed or not.
     """

@@ -32,8 +32,7 @@ SOURCES = (
     "tools/vendor.mjs",
     "tsconfig.json",
 )
-NODE_MIN = 20
-"""The oldest major version that works with esbuild and our lock file."""
+NODE_MIN = 26
 INSTALL_TIMEOUT_S = 300
 BUNDLE_STEP = "Bundling with esbuild"
 IMPORTS_BECAUSE = re.compile(rb"import \{[^}]*\bbecause\b")

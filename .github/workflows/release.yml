@@ -18,6 +18,10 @@ jobs:
         with:
           persist-credentials: false
 
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+
       # It has no compiled code, so one wheel suits every system.
       - name: Build
         run: |

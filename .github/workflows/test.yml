@@ -20,7 +20,7 @@ jobs:
     if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    container: python:3.11-bookworm
+    container: python:3.14-bookworm
     steps:
       - uses: actions/checkout@v5
         with:
@@ -39,7 +39,7 @@ jobs:
     timeout-minutes: 90
     # tools/machine.py installs Debian's browsers. Ubuntu only ships Chromium and Firefox as snaps.
     container:
-      image: python:3.11-bookworm
+      image: python:3.14-bookworm
       # The failover tests kill processes, whose children need an init process to reap them.
       options: --init --shm-size=2g
     steps:
@@ -67,14 +67,14 @@ jobs:
 
       - run: .github/check-image
 
-  # The other jobs use the oldest supported Python.
-  image-python:
-    name: Fast tests on the image's Python
+  # The other jobs use the Python in .python-version.
+  latest-python:
+    name: Fast tests on the latest Python
     if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
-      image: python:3.13-trixie
+      image: python:3.15-trixie
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5
@@ -89,7 +89,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container:
-      image: python:3.11-bookworm
+      image: python:3.14-bookworm
       options: --init --shm-size=2g
     env:
       BROWSER_TESTS: required

@@ -30,18 +30,18 @@ class Person(models.Model):
     created_at = models.DateTimeField(auto_now_add=True)
 
     @classmethod
-    def new(cls) -> tuple["Person", str]:
+    def new(cls) -> tuple[Person, str]:
         """Make a person; return it with the token that only its browser keeps."""
         token = new_token()
         return cls.objects.create(token=hash_token(token)), token
 
     @classmethod
-    def of(cls, token: str) -> "Person | None":
+    def of(cls, token: str) -> Person | None:
         """Return the person that a token is for."""
         return cls.with_token(token).first() if token else None
 
     @classmethod
-    def with_token(cls, token: str) -> "models.QuerySet[Person]":
+    def with_token(cls, token: str) -> models.QuerySet[Person]:
         """Return a query for the person that a token is for, whichever of their browsers has it."""
         digest = hash_token(token)
         other = Browser.objects.filter(token=digest).values("person")
@@ -88,7 +88,7 @@ class OwnedLab(models.Model):
         ordering = ("-opened_at", "-id")
 
     @classmethod
-    def by(cls, secret: str) -> "OwnedLab | None":
+    def by(cls, secret: str) -> OwnedLab | None:
         """Return what the secret of an owner's link opens."""
         # Postgres takes no NUL, and what is no secret of ours need not be looked for.
         return cls.objects.filter(link=secret).first() if ID_PATTERN.fullmatch(secret) else None

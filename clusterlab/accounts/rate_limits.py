@@ -3,7 +3,6 @@
 import ipaddress
 import math
 from collections.abc import Callable
-from typing import TypeVar
 
 from django.conf import settings
 from django.http import HttpRequest
@@ -13,7 +12,6 @@ from clusterlab.runtime import admission, keys
 from clusterlab.runtime.failover import ownership
 from clusterlab.transactions import unlocked
 
-Result = TypeVar("Result")
 UNKNOWN_ADDRESS = "unknown"
 HOUR_S = 3_600
 TOO_MANY, NO_ROOM = 429, 503
@@ -41,7 +39,9 @@ def try_consume_as(who: str, what: str, per_hour: int) -> bool:
     return _add(keys.rate_counter(who, int(clock.time() // HOUR_S), what), 1) <= per_hour
 
 
-def attempt(request: HttpRequest, what: str, per_hour: int, check: Callable[[], Result]) -> Result:
+def attempt[Result](
+    request: HttpRequest, what: str, per_hour: int, check: Callable[[], Result]
+) -> Result:
     """Check a password or code and return the result. A falsy result counts as a failure.
 
     Past the limit, raise TooManyAttempts without calling `check`, so that neither the response nor its
@@ -50,7 +50,7 @@ def attempt(request: HttpRequest, what: str, per_hour: int, check: Callable[[], 
     return attempt_as(client_address(request), what, per_hour, check)
 
 
-def attempt_as(who: str, what: str, per_hour: int, check: Callable[[], Result]) -> Result:
+def attempt_as[Result](who: str, what: str, per_hour: int, check: Callable[[], Result]) -> Result:
     """Like `attempt`, but count the failures of an address or an account."""
     hour, elapsed_s = divmod(int(clock.time()), HOUR_S)
     key = keys.rate_counter(who, hour, what)

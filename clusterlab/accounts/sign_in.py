@@ -79,7 +79,7 @@ def _too_many_attempts(view: FormView, form: Form, limit: TooManyAttempts) -> Ht
 
 def has_mail() -> bool:
     """Tell whether this site can send a password's successor."""
-    return bool(settings.EMAIL_HOST)
+    return bool(settings.MAIL_SERVER["host"])
 
 
 class SignOutView(views.LogoutView):

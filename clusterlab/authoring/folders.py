@@ -45,7 +45,7 @@ def read_uploads(uploads: list[UploadedFile]) -> dict[str, str]:
     if len(uploads) == 1 and uploads[0].name.lower().endswith(".zip"):
         try:
             found = _unpack(uploads[0].read())
-        except (zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, ValueError, OverflowError):
+        except zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, ValueError, OverflowError:
             message = gettext(
                 "This archive can’t be read. Use a standard ZIP file with no password."
             )

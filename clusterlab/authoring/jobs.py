@@ -79,7 +79,7 @@ def _check(id: str, job_id: str, recorded: Recorded | None) -> str:
             problems = shortcuts.find_shortcuts(proved, meter, before_trial)
     except _Superseded:
         return ""
-    except (TooMuchWork, BudgetExceeded):
+    except TooMuchWork, BudgetExceeded:
         text = gettext(
             "This task takes too much work to check. Use fewer pods, cases or solutions, or shorter waits."
         )

@@ -38,7 +38,7 @@ def find_shortcuts(task: Task, meter: Meter, before_trial: Callable[[], None]) -
                     "A student can skip “{line}” and still earn full points. If this step matters, add a check for what it changes."
                 )
                 texts.append(text.format(line=line.partition("\n")[0]))
-    except (TooMuchWork, BudgetExceeded, ExpressionError, ScriptError):
+    except TooMuchWork, BudgetExceeded, ExpressionError, ScriptError:
         text = gettext(
             "ClusterLab couldn’t finish testing whether deleting an app or skipping a step costs points. Try that yourself as a student."
         )

@@ -95,13 +95,13 @@ class Visitor(NamedTuple):
     secret: str = ""
 
     @classmethod
-    def of(cls, cookies: dict[str, str], secret: str) -> "Visitor":
+    def of(cls, cookies: dict[str, str], secret: str) -> Visitor:
         """Return who comes with these cookies."""
         session = cookies.get(settings.SESSION_COOKIE_NAME, "")
         return cls(session, cookies.get(visitors.COOKIE, ""), secret)
 
     @classmethod
-    def behind(cls, request: HttpRequest) -> "Visitor":
+    def behind(cls, request: HttpRequest) -> Visitor:
         """Return who makes a request."""
         return cls.of(request.COOKIES, request.GET.get("k", ""))
 

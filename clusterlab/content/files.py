@@ -7,7 +7,7 @@ from contextlib import suppress
 from fnmatch import fnmatchcase
 from functools import lru_cache
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from clusterlab.content import limits, packs
 from clusterlab.content.problems import InvalidContent, Problem
@@ -15,7 +15,6 @@ from clusterlab.transactions import unlocked
 from simulation.scenarios import encodings
 
 log = logging.getLogger(__name__)
-Content = TypeVar("Content")
 LESSON_FILE, TASK_FILE = "lesson.yaml", "task.yaml"
 ALERT_FILE, CAUSE_FILE = "alert.yaml", "cause.yaml"
 CHALLENGE_FOLDER = "challenge"
@@ -128,7 +127,7 @@ def folder_version(folder: Path) -> Hashable:
     return frozenset(found)
 
 
-def cached_loader(load: Callable[..., Content]) -> Callable[..., Content | list[Problem]]:
+def cached_loader[Content](load: Callable[..., Content]) -> Callable[..., Content | list[Problem]]:
     """Cache `load(folder, ...)` until the folder's files change.
 
     Problems are logged and returned instead of raised, because nothing in a folder may break the site.

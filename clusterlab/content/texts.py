@@ -69,7 +69,7 @@ class Section(msgspec.Struct):
     """Letter to its text, where the items of a list have letters."""
     items: list[Text] = []
     """Other items of a list."""
-    parts: dict[str, "Section"] = {}
+    parts: dict[str, Section] = {}
     """The headings below it, in their order."""
 
 

@@ -1,7 +1,6 @@
 """Form fields that the course and assignment forms share."""
 
 from datetime import date
-from typing import TypeVar
 
 from django import forms
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -9,7 +8,6 @@ from django.utils.translation import gettext
 
 from clusterlab.courses import limits
 
-AnyField = TypeVar("AnyField", bound=forms.Field)
 FIRST_DAY, LAST_DAY = date(limits.FIRST_YEAR, 1, 1), date(limits.LAST_YEAR, 12, 31)
 ERROR_CODES = (
     "required",
@@ -22,7 +20,7 @@ ERROR_CODES = (
 )
 
 
-def with_error(field: AnyField, message: str) -> AnyField:
+def with_error[AnyField: forms.Field](field: AnyField, message: str) -> AnyField:
     """Replace all of Django's error messages for a field with one that says what to enter."""
     field.error_messages = field.error_messages | dict.fromkeys(ERROR_CODES, message)
     return field

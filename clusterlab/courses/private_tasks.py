@@ -29,7 +29,7 @@ def may_copy(assignment: Assignment, course: Course) -> bool:
     """Return whether the authors of all of an assignment's private tasks teach another course."""
     authors = course.staff.filter(role=INSTRUCTOR).values("user")
     own = {each.name for each in AuthoredTask.objects.filter(author__in=authors)}
-    return own.issuperset(filter(registry.is_authored, assignment.items))
+    return all(name in own for name in assignment.items if registry.is_authored(name))
 
 
 def find_originals(names: set[str]) -> dict[str, str]:

@@ -33,7 +33,8 @@ class Kind:
 
     def enqueue(self, *args: object, **options: Any) -> Job:
         """Queue a call. The options are those of `queues.enqueue`."""
-        return queues.enqueue(self.name, *args, **{"queue": self.queue} | options)
+        options.setdefault("queue", self.queue)
+        return queues.enqueue(self.name, *args, **options)
 
     def find(self, *args: object) -> Job | None:
         """Return the job of a call that was queued without an ID."""

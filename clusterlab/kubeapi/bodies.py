@@ -88,7 +88,7 @@ def _parse_yaml(raw: bytes) -> Any:
     try:
         # kubectl and Helm send JSON as YAML, and the JSON parser is a hundred times faster.
         return msgspec.json.decode(text)
-    except (msgspec.DecodeError, RecursionError):
+    except msgspec.DecodeError, RecursionError:
         if len(raw) > MANIFEST_BYTES_MAX:
             raise _too_large(
                 f"limit is {MANIFEST_BYTES_MAX} for YAML. Send JSON instead."

@@ -53,7 +53,7 @@ class Connection:
 
     async def follow(
         self, request: ApiRequest, first: ApiResponse, ended: asyncio.Future[ApiError]
-    ) -> AsyncGenerator[bytes, None]:
+    ) -> AsyncGenerator[bytes]:
         """Yield the bodies that follow a stream's first part. Raise ApiError if the stream fails.
 
         `ended` comes from `streams.open`.

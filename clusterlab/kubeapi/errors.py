@@ -16,7 +16,7 @@ class ApiError(Exception):
         self.refused = Refused(code, reason, message)
 
     @classmethod
-    def from_response(cls, response: ApiResponse) -> "ApiError":
+    def from_response(cls, response: ApiResponse) -> ApiError:
         """Return the error in a lab's `Status` response."""
         status = msgspec.json.decode(response.body)
         return cls(response.code, status.get("reason", ""), status["message"])

@@ -99,7 +99,7 @@ class HostClient:
             return None
         except mailbox.InboxFull:
             return too_many_requests("too many requests are waiting for this lab")
-        except (redis.RedisError, OSError):
+        except redis.RedisError, OSError:
             raise unavailable(NO_REDIS) from None
         finally:
             del self._pending[id]

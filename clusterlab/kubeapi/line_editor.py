@@ -4,8 +4,8 @@ import re
 from collections import deque
 from collections.abc import Iterator
 from enum import Enum
-from os.path import commonprefix
 
+from simulation.kernel.sequences import common_prefix_length
 from simulation.terminal.limits import EXEC_HISTORY_KEPT, EXEC_LINE_CHARACTERS_MAX
 
 KEY = re.compile(r"\x1b[\[O][0-9;]*[A-Za-z~]|\r\n|.", re.DOTALL)
@@ -74,7 +74,7 @@ class LineEditor:
     def _redraw(self) -> str:
         """Return the output that brings the screen up to date."""
         line, at = self._before + self._after, len(self._shown_before)
-        kept = min(at, len(commonprefix([self._shown, line])))
+        kept = min(at, common_prefix_length(self._shown, line))
         erase = "\x1b[K" if len(line) < len(self._shown) else ""
         self._shown, self._shown_before = line, self._before
         return "\b" * (at - kept) + line[kept:] + erase + "\b" * len(self._after)

@@ -31,7 +31,7 @@ async def send_stream(
     send: Send,
     client: str,
     first: ApiResponse,
-    parts: AsyncGenerator[bytes, None],
+    parts: AsyncGenerator[bytes],
     timeout_s: float | None,
 ) -> None:
     """Send a stream until it ends or times out. A watch that fails ends with an ERROR event."""

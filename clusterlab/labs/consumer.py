@@ -155,7 +155,7 @@ class LabConsumer(SequentialConsumer):
         self.joined = True
         try:
             feed = await get_hub().join(self.lab, self)
-        except (redis.RedisError, OSError):
+        except redis.RedisError, OSError:
             await self.hang_up(BACKEND_UNAVAILABLE)
             return
         # If the snapshot request fails, the hub's next heartbeat retries it.
@@ -195,7 +195,7 @@ class LabConsumer(SequentialConsumer):
             await self._refuse_one_more(id, refused.reason)
         except mailbox.InboxFull:
             await self._refuse_one_more(id, Reason("too-frequent"))
-        except (redis.RedisError, OSError):
+        except redis.RedisError, OSError:
             # The page resends a message with an ID until it gets a reply, which hides a short outage.
             if not id:
                 await self._refuse("", Reason("out-of-reach"))

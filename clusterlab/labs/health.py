@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
-from typing import Generic, TypeVar
 
 import redis
 from django.db import DatabaseError, Error, close_old_connections, connection
@@ -15,10 +14,9 @@ from clusterlab.runtime.storage import database
 
 ANSWER_S = 2.0
 """Timeout for each check. A readiness probe only waits a few seconds, so a slow backend counts as down."""
-T = TypeVar("T")
 
 
-class SingleFlightCheck(Generic[T]):
+class SingleFlightCheck[T]:
     """A check that runs one call at a time. Concurrent callers share its result.
 
     If the backend hangs, only one thread is blocked.
@@ -60,7 +58,7 @@ def _count_hosts() -> int | None:
     """Return the number of live hosts, or None if Redis is unavailable."""
     try:
         return len(ownership.live_hosts())
-    except (redis.RedisError, OSError):
+    except redis.RedisError, OSError:
         return None
 
 
@@ -79,7 +77,7 @@ def _stalled_queues() -> list[str] | None:
     close_old_connections()
     try:
         return [queue.name for queue in status.read_queues() if queue.is_stalled]
-    except (Error, redis.RedisError, OSError):
+    except Error, redis.RedisError, OSError:
         connection.close()
         return None
 

@@ -61,7 +61,7 @@ class LinkChecker:
                 await self._batches.add(socket)
         except (Link.DoesNotExist, Refused) as problem:
             await _close(socket, problem)
-        except (TimeoutError, DatabaseError, InterfaceError):
+        except TimeoutError, DatabaseError, InterfaceError:
             pass
 
     async def run(self, open_sockets: Callable[[], list[LinkedSocket]]) -> None:
@@ -70,7 +70,7 @@ class LinkChecker:
             await asyncio.sleep(limits.LINK_CHECK_S)
             try:
                 await _check_all(open_sockets())
-            except (DatabaseError, InterfaceError):
+            except DatabaseError, InterfaceError:
                 pass
             except Exception:
                 log.exception("Could not check the links of open sockets")

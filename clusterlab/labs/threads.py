@@ -6,16 +6,13 @@ import functools
 import threading
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from asgiref.sync import sync_to_async
 from django.db import OperationalError, close_old_connections, connection
 
 from clusterlab import clock
 from clusterlab.labs import limits
-
-Item = TypeVar("Item")
-Result = TypeVar("Result")
 
 
 def in_thread(function: Callable[..., Any], pool: ThreadPoolExecutor | None = None) -> Any:
@@ -60,7 +57,7 @@ def wait_for_writes() -> None:
         _writing.release()
 
 
-class Batcher(Generic[Item, Result]):
+class Batcher[Item, Result]:
     """Groups concurrent requests from many sockets into batches, and runs each batch in one thread.
 
     The first request doesn't wait for others. Everything that arrives while a batch is running forms the next

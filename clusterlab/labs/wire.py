@@ -20,7 +20,7 @@ _ENCODER = msgspec.json.Encoder()
 class OutgoingMessage(dict[str, Any]):
     """An ASGI send message that caches its WebSocket frame. It holds text, or bytes if it's compressed."""
 
-    masked: "OutgoingMessage | None" = None
+    masked: OutgoingMessage | None = None
     """The version for those who may only watch, if this one shows a Secret."""
 
     @cached_property

@@ -9,7 +9,7 @@ import ssl
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from http import HTTPStatus
-from typing import Any, TypeVar
+from typing import Any
 
 import jwt
 import msgspec
@@ -30,7 +30,6 @@ from clusterlab.lti.models import Context, Link, Platform
 from clusterlab.lti.reasons import Failure
 from clusterlab.runtime import keys
 
-Page = TypeVar("Page")
 SCORE_SCOPE = f"{claims.LTI}-ags/scope/score"
 LINEITEM_SCOPE = f"{claims.LTI}-ags/scope/lineitem.readonly"
 ROSTER_SCOPE = f"{claims.LTI}-nrps/scope/contextmembership.readonly"
@@ -74,7 +73,7 @@ class _Session(requests.Session):
         except requests.exceptions.SSLError as error:
             origin = addresses.https_origin(str(request.url))
             raise Failure("certificate", f"{origin} ({_openssl_reason(error)})") from None
-        except (requests.RequestException, urllib3.exceptions.HTTPError):
+        except requests.RequestException, urllib3.exceptions.HTTPError:
             raise Failure("unreachable", addresses.https_origin(str(request.url))) from None
         if response.is_redirect:
             raise Failure("redirect", response.headers["Location"])
@@ -137,7 +136,7 @@ class _Launch(MessageLaunch[Any, Any, Any, Any]):
         keys.connection().set(cache, json.dumps(key_set), ex=limits.CACHE_S)
         return key
 
-    def validate_jwt_signature(self) -> "_Launch":
+    def validate_jwt_signature(self) -> _Launch:
         try:
             jwt.decode(
                 self.id_token,
@@ -152,9 +151,9 @@ class _Launch(MessageLaunch[Any, Any, Any, Any]):
             raise Failure("expired") from None
         except jwt.ImmatureSignatureError:
             raise Failure("early") from None
-        except (jwt.InvalidAudienceError, jwt.InvalidIssuerError):
+        except jwt.InvalidAudienceError, jwt.InvalidIssuerError:
             raise Failure("other-registration") from None
-        except (jwt.InvalidSignatureError, jwt.InvalidAlgorithmError, jwt.InvalidKeyError):
+        except jwt.InvalidSignatureError, jwt.InvalidAlgorithmError, jwt.InvalidKeyError:
             # The LMS may have replaced a key without changing its ID.
             keys.connection().delete(keys.lti("keys", self.platform.jwks_url))
             raise Failure("signature", self.platform.jwks_url) from None
@@ -234,7 +233,7 @@ class _Service(ServiceConnector):
         except MALFORMED as problem:
             raise Failure("unreadable", problem) from None
 
-    def pages(self, url: str, media_type: str, shape: type[Page]) -> Iterator[Page]:
+    def pages[Page](self, url: str, media_type: str, shape: type[Page]) -> Iterator[Page]:
         """Yield the pages of a list. The access token is never sent to another site."""
         origin = addresses.https_origin(url)
         for _ in range(limits.PAGES_MAX):

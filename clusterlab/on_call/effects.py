@@ -116,7 +116,7 @@ def _final_failures(investigation: Investigation) -> Iterator[None]:
     """Stop the errors that another try would only repeat. After any other interruption, the work stays pending."""
     try:
         yield
-    except (TooMuchWork, Refused):
+    except TooMuchWork, Refused:
         pass
     except OUTAGES:
         raise

@@ -3,7 +3,7 @@
 import secrets
 from contextlib import nullcontext
 from functools import partial
-from typing import Literal
+from typing import Any, Literal
 
 import msgspec
 from django.conf import settings
@@ -215,7 +215,7 @@ def record_command(row: AttemptTask, action: Action) -> None:
     line = action.line.replace("\0", "")[: limits.RECORDED_LINE_CHARACTERS_MAX]
     file = (action.file or "").replace("\0", "")[: limits.RECORDED_FILE_CHARACTERS_MAX]
     at = int(clock.time() - (row.opened_at or clock.time()))
-    entry = {"at": at, "line": line, "file": file} | (
+    entry: dict[str, Any] = {"at": at, "line": line, "file": file} | (
         {"is_button": True} if action.is_button else {}
     )
     if id:

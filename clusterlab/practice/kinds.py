@@ -5,7 +5,7 @@ app imports that module when it's ready.
 """
 
 from collections.abc import Callable, Collection
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from django.http import HttpRequest, HttpResponse
 
@@ -102,10 +102,9 @@ class Kind:
 
 
 KINDS: dict[str, Kind] = {TASK: Kind()}
-_K = TypeVar("_K", bound=Kind)
 
 
-def register(kind: type[_K]) -> type[_K]:
+def register[K: Kind](kind: type[K]) -> type[K]:
     """Make a kind known."""
     KINDS[kind.name] = kind()
     return kind

@@ -53,7 +53,7 @@ def _render_results(request: HttpRequest, attempt: Attempt) -> HttpResponse:
     available = set(offered) if not assigned or assigned.may_retry(tasks[0].name) else set()
     saved = SavedWork.objects.filter(task__attempt=attempt, task__cutoff=None).exclude(final=None)
     with_lab = set(saved.values_list("task", flat=True))
-    cards = [
+    cards: list[dict[str, Any]] = [
         task_card(each) | {"can_retry": each.name in available, "has_lab": each.pk in with_lab}
         for each in tasks
     ]

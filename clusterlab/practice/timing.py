@@ -74,7 +74,7 @@ def _find_blocked() -> set[str]:
         hosts = availability.working_hosts()
         unserved = availability.find_unserved(labs, hosts)
         overloaded = availability.find_overloaded()
-    except (redis.RedisError, OSError):
+    except redis.RedisError, OSError:
         return {id for id, *_ in rows}
     blocked = {id for id, lab, _, prepare_at in rows if not hosts or lab in unserved or prepare_at}
     return blocked - set(tasks.filter(link__lab__in=overloaded).values_list("attempt", flat=True))

@@ -75,7 +75,7 @@ class Transcript:
         self.is_partial = False
 
     @classmethod
-    def of_lab(cls, lab: Lab) -> "Transcript":
+    def of_lab(cls, lab: Lab) -> Transcript:
         """Return what led to a lab's present. Whatever was undone isn't part of it."""
         history = cls(list_lineage(lab))
         history.is_partial = bool(history.labs[0].begins_at)
@@ -93,7 +93,7 @@ class Transcript:
         return history
 
     @classmethod
-    def of_class(cls, room: Classroom) -> "Transcript":
+    def of_class(cls, room: Classroom) -> Transcript:
         """Return everything that happened in a class's shared labs, including what the class went back from."""
         ids = _list_lab_ids(room)
         history = cls(list(Lab.objects.filter(id__in=ids).order_by("created_at")))

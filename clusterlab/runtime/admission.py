@@ -49,7 +49,7 @@ class Usage(msgspec.Struct):
     accounts: dict[str, int]
 
     @classmethod
-    def of(cls, pool: Pool, demands: Iterable[Demand]) -> "Usage":
+    def of(cls, pool: Pool, demands: Iterable[Demand]) -> Usage:
         """Add up a host's labs."""
         accounts: Counter[str] = Counter()
         for each in demands:

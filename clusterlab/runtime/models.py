@@ -175,7 +175,7 @@ class Link(models.Model):
     """The actor of the link that this one replaced, because journals and holds refer to it."""
 
     @classmethod
-    def find(cls, lab: str, secret: str, is_socket: bool = False) -> "Link | None":
+    def find(cls, lab: str, secret: str, is_socket: bool = False) -> Link | None:
         """Return the link that opens a lab, if the secret is right.
 
         Starting a lab over gives it a new ID, but URLs with the old ID keep working, so the link may belong to a

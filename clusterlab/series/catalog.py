@@ -18,7 +18,7 @@ from clusterlab.series.shop_text import combine
 class Step(NamedTuple):
     """A day or a job."""
 
-    series: "Series"
+    series: Series
     number: int
     name: str
     """How forms and nights name it."""

@@ -46,7 +46,7 @@ def describe_cluster(task: Task, world: World) -> str:
                 return _note(gettext("They weren’t in the cluster that won.")) if is_absent else ""
 
             saved = save_drift(world, set_aside(text, find_absence))
-    except (BudgetExceeded, RecursionError):
+    except BudgetExceeded, RecursionError:
         raise TooMuchWork from None
     return saved if saved == text else make_applicable(task, saved)
 
@@ -67,7 +67,7 @@ def open_shop(task: Task, known: str) -> Lab:
 def _try_opening(task: Task) -> Lab | None:
     try:
         return open_fresh_lab(task)
-    except (SetupFailed, ScriptError, TooMuchWork):
+    except SetupFailed, ScriptError, TooMuchWork:
         return None
 
 
@@ -90,7 +90,7 @@ def _has_content(document: str) -> bool:
 def _find_syntax_error(text: str) -> str:
     try:
         read_objects(text)
-    except (LoadError, RecursionError):
+    except LoadError, RecursionError:
         return _note(gettext("They aren’t valid YAML."))
     return ""
 

@@ -30,5 +30,5 @@ def read_ticket(text: str) -> Ticket:
     """Return a ticket, or raise Refused if it was altered or has another format."""
     try:
         return msgspec.convert(signing.loads(text, salt=SALT), Ticket)
-    except (signing.BadSignature, msgspec.ValidationError):
+    except signing.BadSignature, msgspec.ValidationError:
         raise Refused("why-no-rematch") from None

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Callable, Iterator
 from shlex import quote
-from typing import TypeVar
 
 from simulation.chaos import limits
 from simulation.chaos.apps import find_workload, pods_of
@@ -27,7 +26,6 @@ from simulation.kube.world import World
 from simulation.lab.limits import LOAD_MAX_RPS
 from simulation.machines.machine import WORKER
 
-T = TypeVar("T")
 RECOVERY = "wait 10m"
 """Long enough for pods to be evicted from a dead node and replaced."""
 DRAIN_FLAGS = "--ignore-daemonsets --delete-emptydir-data --force --timeout=10m"
@@ -80,7 +78,7 @@ class _Planner:
         self._running = [each for each in world.machines.values() if each.is_on]
         self._reboots = rules.reboots
 
-    def _sample(self, items: list[T], limit: int, note: str) -> list[T]:
+    def _sample[T](self, items: list[T], limit: int, note: str) -> list[T]:
         if len(items) > limit:
             self._notes.append(reason(note, tested=limit, total=len(items)))
         return items[:limit]

@@ -76,7 +76,7 @@ class Monitor(Observer):
         world = self._world
         state = world.store.version, world.last_fault
         rates = self._current_rates()
-        if state != self._seen or any(map(is_not, rates, self._rates)):
+        if state != self._seen or any(map(is_not, rates, self._rates, strict=False)):
             self._seen, self._rates = state, rates
             self.measure()
 

@@ -37,7 +37,7 @@ class Delivery(Record):
     server: str = ""
     container: str = ""
     """The name of the container that the request reached."""
-    calls: "tuple[tuple[Call, Delivery], ...]" = ()
+    calls: tuple[tuple[Call, Delivery], ...] = ()
     """The calls that the app made while it handled the request."""
     changes: Changes = Changes()
 

@@ -74,7 +74,7 @@ def render_table(rows: list[list[str]], width_min: int = WIDTH_MIN) -> str:
     columns = zip_longest(*(row[:-1] for row in rows), fillvalue="")
     widths = [max(width_min, max(map(len, column)) + PADDING) for column in columns]
     charge_characters(len(rows) * sum(widths))
-    lines = ["".join(map(str.ljust, row[:-1], widths)) + row[-1] for row in rows]
+    lines = ["".join(map(str.ljust, row[:-1], widths, strict=False)) + row[-1] for row in rows]
     return "".join(f"{line}\n" for line in lines)
 
 

@@ -32,7 +32,7 @@ class Step(Record):
     stride: int = 1
     operator: str = ""
     operand: Any = None
-    inner: tuple["Step", ...] = ()
+    inner: tuple[Step, ...] = ()
 
 
 class EvaluationCost(State):

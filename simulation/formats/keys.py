@@ -93,7 +93,7 @@ class PrivateKey(Record):
         return describe_public_key(self.to_library().public_key())
 
     @library_errors()
-    def to_library(self) -> "RSAPrivateKey":
+    def to_library(self) -> RSAPrivateKey:
         from cryptography.hazmat.primitives.asymmetric import rsa
 
         p, q = self.p, self.q

@@ -38,7 +38,7 @@ def parse_quantity(text: str | int | float) -> Decimal:
         )
     try:
         return _scale(Decimal(match[1]), match[2] or "")
-    except (ValueError, ArithmeticError):
+    except ValueError, ArithmeticError:
         raise ValueError(f'unable to parse quantity "{text}"') from None
 
 

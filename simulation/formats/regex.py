@@ -93,7 +93,7 @@ class Node:
     def __init__(
         self,
         kind: str,
-        *parts: "Node",
+        *parts: Node,
         test: CharPredicate | None = None,
         name: str = "",
         least: int = 0,

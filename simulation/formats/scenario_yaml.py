@@ -6,11 +6,9 @@ does those parts. A learner's manifests go through `yaml_loader`, which has limi
 
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, TypeVar
+from typing import Any
 
 import yaml
-
-Result = TypeVar("Result")
 
 
 def compose(text: str) -> yaml.Node | None:
@@ -32,7 +30,7 @@ def _read_documents(loader: yaml.SafeLoader) -> list[Any]:
     return [loader.get_data() for _ in iter(loader.check_data, False)]
 
 
-def _read(text: str, read: Callable[[yaml.SafeLoader], Result]) -> Result:
+def _read[Result](text: str, read: Callable[[yaml.SafeLoader], Result]) -> Result:
     if yaml.__with_libyaml__:
         with suppress(yaml.YAMLError, UnicodeError):
             loader, parser = yaml.SafeLoader(""), yaml.CSafeLoader(text)

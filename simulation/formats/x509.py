@@ -151,7 +151,7 @@ def _apply_leniencies(content: bytes) -> bytes:
     return content
 
 
-def _read_name(name: "x509.Name") -> Name:
+def _read_name(name: x509.Name) -> Name:
     pairs = ((item.oid.dotted_string, item.value) for item in name)
     return tuple(
         (SHORT_NAMES.get(oid, oid), value if isinstance(value, str) else value.hex())
@@ -159,7 +159,7 @@ def _read_name(name: "x509.Name") -> Name:
     )
 
 
-def _extension(value: "x509.ExtensionType", is_critical: bool = False) -> Extension:
+def _extension(value: x509.ExtensionType, is_critical: bool = False) -> Extension:
     from cryptography import x509
 
     content = value.public_bytes()
@@ -220,7 +220,7 @@ def create_certificate(
     return certificate.public_bytes(serialization.Encoding.PEM).decode()
 
 
-def _name(name: Name) -> "x509.Name":
+def _name(name: Name) -> x509.Name:
     """Return a name without validating it, because any request that was accepted must be signable."""
     from cryptography import x509
     from cryptography.x509.name import _ASN1Type
@@ -234,7 +234,7 @@ def _name(name: Name) -> "x509.Name":
     return x509.Name(attributes)
 
 
-def _extensions(extensions: Iterable[Extension]) -> "list[x509.Extension[x509.ExtensionType]]":
+def _extensions(extensions: Iterable[Extension]) -> list[x509.Extension[x509.ExtensionType]]:
     from cryptography import x509
 
     pairs = ((x509.ObjectIdentifier(item.id), item) for item in extensions)

@@ -167,7 +167,7 @@ def split_json(text: str) -> list[str]:
             return []
         try:
             _, end = decoder.raw_decode(text, space.end())
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             return []
         parts.append(text[start:end])
         start = end
@@ -191,7 +191,7 @@ def _nodes(file: str, text: str) -> Iterator[Any]:
     try:
         while loader.check_node():
             yield loader.get_node()
-    except (OverflowError, ValueError):
+    except OverflowError, ValueError:
         # PyYAML converts a \U escape without checking that it's a valid code point.
         raise _invalid_escape_error(file, loader.line + 1, loader.column + 1) from None
     finally:
@@ -282,7 +282,7 @@ class ValueBuilder:
             return ONE_LETTER_BOOLEANS[node.value]
         try:
             value = self.scalars.construct_object(node)
-        except (yaml.YAMLError, ValueError, KeyError, IndexError):
+        except yaml.YAMLError, ValueError, KeyError, IndexError:
             # The value doesn't match its tag, as in `!!bool x`.
             return self._text(node, str(node.value), path)
         return value if isinstance(value, bool | None) else self._text(node, str(node.value), path)

@@ -10,11 +10,9 @@ Charges are also the points where a host may suspend a lab to serve its other la
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, TypeVar
+from typing import Any
 
 from simulation.kernel.limits import SLICE_WORK, WORK_MAX
-
-T = TypeVar("T")
 
 
 class BudgetExceeded(BaseException):
@@ -155,7 +153,7 @@ def charge_value(value: Any, work: int = 1) -> None:
         level = next_level
 
 
-def charge_each(items: Iterable[T], work: int = 1) -> Iterator[T]:
+def charge_each[T](items: Iterable[T], work: int = 1) -> Iterator[T]:
     """Yield each item, charging `work` units first."""
     for item in items:
         charge(work)

@@ -36,7 +36,7 @@ def is_time_zone(name: str) -> bool:
     """Return whether a name such as "Asia/Seoul" is a known time zone."""
     try:
         ZoneInfo(name)
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         return False
     return True
 

@@ -6,12 +6,10 @@ never changes another one, and a lab with one node fewer stays comparable.
 
 from collections.abc import Sequence
 from hashlib import blake2b
-from typing import TypeVar
 
 from simulation.kernel.records import Record
 
 Key = str | int
-T = TypeVar("T")
 
 
 class Dice(Record):
@@ -51,6 +49,6 @@ class Dice(Record):
         """Return True with a probability of numerator / denominator."""
         return self.below(denominator, purpose, *key) < numerator
 
-    def pick(self, among: Sequence[T], purpose: str, *key: Key) -> T:
+    def pick[T](self, among: Sequence[T], purpose: str, *key: Key) -> T:
         """Return a random element of a nonempty sequence."""
         return among[self.below(len(among), purpose, *key)]

@@ -22,7 +22,7 @@ class Message(Record):
     """A catalog entry with its parameters filled in."""
 
     key: str
-    params: "dict[str, str | Message]"
+    params: dict[str, str | Message]
     text: str
 
     def __str__(self) -> str:

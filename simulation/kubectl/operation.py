@@ -12,7 +12,7 @@ class Step(Record, omit_defaults=True):
     action: str
     args: list[Any] = []
     """The action's arguments, as JSON."""
-    guarded: "list[Step] | None" = None
+    guarded: list[Step] | None = None
     """Steps to run instead. The action then only runs if one of them fails."""
     is_handler: bool = False
     """Whether the guarded steps are under way, so that this step is waiting for their error."""

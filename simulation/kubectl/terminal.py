@@ -7,7 +7,6 @@ both, and it implements these protocols.
 from collections.abc import Mapping
 from typing import Protocol, Self
 
-from simulation.kube.kubelet.command_runner import WorldT
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.writes import Requester
 from simulation.kube.world import World
@@ -49,7 +48,7 @@ class LocalFiles(Protocol):
         """Return the files and directories as programs see them."""
 
 
-class Terminal(Protocol[WorldT]):
+class Terminal[WorldT](Protocol):
     """The terminal's state and programs. Methods take the world as an argument to avoid a reference cycle."""
 
     state: SessionsState

@@ -165,7 +165,7 @@ class Lab:
         return self._world
 
     @classmethod
-    def create(cls, genesis: Genesis) -> "Lab":
+    def create(cls, genesis: Genesis) -> Lab:
         """Create a lab and let its cluster settle until it opens."""
         world = initial_world.create_world(genesis.seed, genesis.content, Calendar(genesis.born_at))
         lab = cls(
@@ -181,7 +181,7 @@ class Lab:
         return lab
 
     @classmethod
-    def thaw(cls, genesis: Genesis, checkpoint: bytes) -> "Lab":
+    def thaw(cls, genesis: Genesis, checkpoint: bytes) -> Lab:
         """Restore a lab from a checkpoint, and migrate the checkpoint if it has an older schema."""
         content = _unpack(checkpoint)
         if genesis.state != STATE:

@@ -36,7 +36,7 @@ class Member(RaftState):
     @classmethod
     def new(
         cls, id: MemberId, membership: Membership, dice: Dice, rules: RaftConfig | None = None
-    ) -> "Member":
+    ) -> Member:
         """Return a member with an empty log and no leader yet."""
         member = cls(id, membership, dice, rules or RaftConfig())
         member.become_follower(0, NO_MEMBER)

@@ -47,7 +47,7 @@ class Checkpoint(NamedTuple):
 class _RecordedLab(Lab):
     """A lab that calls its recorder whenever a frame is due."""
 
-    recorder: "ReplayRecorder"
+    recorder: ReplayRecorder
 
     def submit(self, command: CommandRecord, id: str, actor: str) -> Applied | RefusedCommand:
         self.recorder.note_command(JournalItem(self.now, command, id, actor))

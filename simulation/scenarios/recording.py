@@ -24,7 +24,7 @@ class Recording(msgspec.Struct):
     """Each frame's time, and its delta as JSON. The first delta starts from empty tables."""
     commands: list[tuple[Instant, str]] = []
 
-    def without(self, tables: Collection[str]) -> "Recording":
+    def without(self, tables: Collection[str]) -> Recording:
         """Return a copy that leaves out some tables."""
         deltas = ((at, msgspec.json.decode(delta)) for at, delta in self.frames)
         filtered_deltas = (

@@ -71,12 +71,12 @@ class Snapshot(NamedTuple):
     content: bytes
 
     @classmethod
-    def take(cls, lab: Lab) -> "Snapshot":
+    def take(cls, lab: Lab) -> Snapshot:
         """Take a snapshot of a lab."""
         return cls(lab.genesis, lab.freeze())
 
     @classmethod
-    def take_uncompressed(cls, lab: Lab) -> "Snapshot":
+    def take_uncompressed(cls, lab: Lab) -> Snapshot:
         """Take an uncompressed snapshot for in-memory use. This is much faster than `take`."""
         return cls(lab.genesis, lab.freeze(compress=False))
 
@@ -121,7 +121,7 @@ class Runner:
         self.lab.monitor = Monitor(self.lab, interval)
         return self.lab.monitor
 
-    def fork(self) -> "Runner":
+    def fork(self) -> Runner:
         """Return a runner for an independent copy of the lab, with no limit on events."""
         fork = Runner(Snapshot.take_uncompressed(self.lab).thaw(), self._find_files)
         fork.marks = dict(self.marks)

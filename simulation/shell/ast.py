@@ -12,8 +12,8 @@ class WordPart(Record):
     quoted: bool = False
     operator: str = ""
     """The operator of a parameter expansion, such as ":-" in ${NAME:-default}."""
-    operand: tuple["WordPart", ...] = ()
-    script: "Script | None" = None
+    operand: tuple[WordPart, ...] = ()
+    script: Script | None = None
 
 
 Word = tuple[WordPart, ...]
@@ -41,35 +41,35 @@ class SimpleCommand(Record):
 class Loop(Record):
     """A for, arithmetic for, while or until loop."""
 
-    body: "Script"
+    body: Script
     name: str = ""
     words: tuple[Word, ...] = ()
-    condition: "Script | None" = None
+    condition: Script | None = None
     until: bool = False
-    initializer: "Script" = ()
+    initializer: Script = ()
     """The initializer of `for ((…))`, which runs before the first iteration."""
-    step: "Script" = ()
+    step: Script = ()
     """The step of `for ((…))`, which runs before each later iteration."""
 
 
 class IfClause(Record):
     """An if command with its elif and else branches."""
 
-    branches: tuple[tuple["Script", "Script"], ...]
-    else_body: "Script | None" = None
+    branches: tuple[tuple[Script, Script], ...]
+    else_body: Script | None = None
 
 
 class CaseClause(Record):
     """case WORD in PATTERN) …"""
 
     word: Word
-    arms: tuple[tuple[tuple[Word, ...], "Script"], ...]
+    arms: tuple[tuple[tuple[Word, ...], Script], ...]
 
 
 class Group(Record):
     """A brace group, { …; }, or a subshell, ( … )."""
 
-    body: "Script"
+    body: Script
     redirects: tuple[Redirect, ...] = ()
     is_subshell: bool = False
     """Whether it runs in a subshell, which discards its changes to variables."""

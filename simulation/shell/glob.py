@@ -26,7 +26,11 @@ def expand_glob(pattern: str, folder: str, names: Iterable[str]) -> list[str]:
         relative = name.removeprefix(base) if name.startswith(base) else ""
         # A trailing slash matches only directories.
         parts = relative.split("/") if patterns[-1] == "" else relative.rstrip("/").split("/")
-        if relative and len(parts) == len(patterns) and all(map(_matches, parts, patterns)):
+        if (
+            relative
+            and len(parts) == len(patterns)
+            and all(map(_matches, parts, patterns, strict=False))
+        ):
             matches.append(prefix + "/".join(parts))
     return sorted(matches)
 

@@ -481,7 +481,7 @@ class Interpreter:
                 short_circuits = self.status != 0 if operator == "&&" else self.status == 0
                 if short_circuits:
                     break
-        except (FatalError, expansion.UnsetParameter):
+        except FatalError, expansion.UnsetParameter:
             raise
         except CommandError as error:
             self.report(error, streams)

@@ -318,7 +318,7 @@ def _loop_body(parser: Parser) -> Script:
     return body
 
 
-def _while(until: bool) -> "Read":
+def _while(until: bool) -> Read:
     def read(parser: Parser) -> Command:
         condition = parser.script(("do",))
         return Loop(_loop_body(parser), condition=condition, until=until)
@@ -398,7 +398,7 @@ def _quote_word(word: Word) -> Word:
     )
 
 
-def _group(end: str) -> "Read":
+def _group(end: str) -> Read:
     def read(parser: Parser) -> Command:
         body = parser.script((end,))
         parser.expect(end)

@@ -25,7 +25,7 @@ class Sessions(Terminal["TerminalWorld"], Protocol):
 
     def start(
         self,
-        world: "TerminalWorld",
+        world: TerminalWorld,
         id: str,
         argv: tuple[str, ...],
         files: dict[str, str],
@@ -35,13 +35,13 @@ class Sessions(Terminal["TerminalWorld"], Protocol):
     ) -> None:
         """Start a command. Raise Refused if too many are running."""
 
-    def schedule_poll(self, world: "TerminalWorld", session: Session, pause: Duration) -> None:
+    def schedule_poll(self, world: TerminalWorld, session: Session, pause: Duration) -> None:
         """Poll a session again after a pause."""
 
-    def cancel(self, world: "TerminalWorld", id: str) -> None:
+    def cancel(self, world: TerminalWorld, id: str) -> None:
         """Interrupt a session, as Ctrl-C does."""
 
-    def end(self, world: "TerminalWorld", session: Session, exit_code: int) -> None:
+    def end(self, world: TerminalWorld, session: Session, exit_code: int) -> None:
         """End a session and resume the line that was waiting for it."""
 
     def output_since(self, id: str, n: int) -> dict[str, Any]:

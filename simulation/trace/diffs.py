@@ -35,6 +35,8 @@ LINE_WIDTH = 100
 
 def diff_lines(change: Change, calendar: Calendar) -> list[str]:
     """Return lines that start with "+", "-" or a space."""
+    old: dict[str, Any]
+    new: dict[str, Any]
     old, new = (
         _clean(to_json(each, calendar)) if each else {} for each in (change.old, change.new)
     )

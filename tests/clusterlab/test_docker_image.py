@@ -187,11 +187,11 @@ OF_SITES: dict[str, tuple[str, str, Any]] = {
     "WORKERS_MAX": ("5000", "WORKERS_MAX", 5_000),
     "CLASSES_KEPT_DAYS": ("9", "CLASSES_KEPT_DAYS", 9),
     "COURSES_KEPT_DAYS": ("11", "COURSES_KEPT_DAYS", 11),
-    "EMAIL_HOST": ("mail.example", "EMAIL_HOST", "mail.example"),
-    "EMAIL_PORT": ("587", "EMAIL_PORT", 587),
-    "EMAIL_HOST_USER": ("kim", "EMAIL_HOST_USER", "kim"),
-    "EMAIL_HOST_PASSWORD": ("p$a", "EMAIL_HOST_PASSWORD", "p$a"),
-    "EMAIL_USE_TLS": ("0", "EMAIL_USE_TLS", False),
+    "EMAIL_HOST": ("mail.example", "MAIL_SERVER", None),
+    "EMAIL_PORT": ("587", "MAIL_SERVER", None),
+    "EMAIL_HOST_USER": ("kim", "MAIL_SERVER", None),
+    "EMAIL_HOST_PASSWORD": ("p$a", "MAIL_SERVER", None),
+    "EMAIL_USE_TLS": ("0", "MAIL_SERVER", None),
     "EMAIL_FROM": ("lab@a.example", "DEFAULT_FROM_EMAIL", "lab@a.example"),
     "METRICS_TOKEN": ("a token", "METRICS_TOKEN", "a token"),
     "LOG_LEVEL": ("INFO", "LOGGING", None),
@@ -216,6 +216,10 @@ def test_container_settings_reach_the_server(
         if name != "ALLOWED_HOSTS":
             assert by_default.get(setting) == alone.get(setting), f"{name} has another default"
     assert found["LOGGING"]["root"]["level"] == "INFO"
+    assert found["MAIL_SERVER"] == {
+        "host": "mail.example", "port": 587, "username": "kim", "password": "p$a",
+        "use_ssl": False, "use_tls": False, "timeout": 10,
+    }  # fmt: skip
     assert found["SECRET_KEY"] == "a secret"
     assert str(found["LESSONS_DIR"]) == "/srv/lessons"
     base = found["DATABASES"]["default"]

@@ -94,8 +94,9 @@ def test_bad_messages_are_refused_with_a_reason_and_the_connection_stays(house: 
     deep = viewer.until(lambda message: message["t"] == "refused")
     viewer.send("x" * 3_000_000)
     large = viewer.until(
-        lambda message: message["t"] == "refused"
-        and message["reason"]["key"] == "message-too-large"
+        lambda message: (
+            message["t"] == "refused" and message["reason"]["key"] == "message-too-large"
+        )
     )
     good = ask_once(viewer, {"do": "power-off", "node": "worker-3", "id": "good"})
 

@@ -8,7 +8,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from django.core.mail import mailers
 from django.http.request import validate_host
+from django.test import override_settings
 
 from clusterlab import addresses, settings
 from clusterlab.permissions import make_private
@@ -22,6 +24,11 @@ def read_settings(**environ: str) -> dict[str, Any]:
         for name, value in environ.items():
             patch.setenv(name, value)
         return runpy.run_path(settings.__file__)
+
+
+def open_mailer(**environ: str) -> Any:
+    with override_settings(MAILERS=read_settings(**environ)["MAILERS"]):
+        return mailers.default
 
 
 @pytest.mark.parametrize(
@@ -218,15 +225,14 @@ def test_a_folder_may_have_any_name(tmp_path: Path) -> None:
 def test_mail_that_leaves_the_machine_is_encrypted_by_default(
     host: str, given: str, uses_starttls: bool
 ) -> None:
-    assert read_settings(EMAIL_HOST=host, EMAIL_USE_TLS=given)["EMAIL_USE_TLS"] is uses_starttls
+    assert open_mailer(EMAIL_HOST=host, EMAIL_USE_TLS=given).use_tls is uses_starttls
 
 
 @pytest.mark.parametrize(("port", "is_implicit"), [("465", True), ("587", False)])
 def test_mail_uses_the_tls_mode_of_its_port_and_times_out(port: str, is_implicit: bool) -> None:
-    found = read_settings(EMAIL_PORT=port, EMAIL_USE_TLS="1")
+    found = open_mailer(EMAIL_PORT=port, EMAIL_USE_TLS="1")
 
-    assert (found["EMAIL_USE_SSL"], found["EMAIL_USE_TLS"]) == (is_implicit, not is_implicit)
-    assert found["EMAIL_TIMEOUT"] == 10
+    assert (found.use_ssl, found.use_tls, found.timeout) == (is_implicit, not is_implicit, 10)
 
 
 def test_the_private_address_of_wsl_is_recognized() -> None:

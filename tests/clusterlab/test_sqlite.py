@@ -9,6 +9,7 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
+from django.db import connection
 
 from clusterlab.sqlite import pragmas
 from tests.support.server.running import ROOT
@@ -40,6 +41,17 @@ def test_a_site_syncs_each_commit_and_opens_its_database_with_one_library(tmp_pa
         "secure_delete": 1,
         "libraries": ["pysqlite3"],
     }
+
+
+@pytest.mark.django_db
+def test_django_knows_how_many_parameters_a_query_can_take() -> None:
+    if connection.vendor != "sqlite":
+        pytest.skip("only SQLite has this limit")
+    cursor, most = connection.cursor(), connection.features.max_query_params
+
+    assert cursor.connection.execute(f"SELECT ?{most}", [7] * most).fetchone() == (7,)
+    with pytest.raises(sqlite3.OperationalError, match="variable number"):
+        cursor.connection.execute(f"SELECT ?{most + 1}")
 
 
 @pytest.mark.parametrize(

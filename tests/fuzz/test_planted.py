@@ -31,7 +31,7 @@ def assert_found(
         try:
             with plant(patches):
                 judge(seed)
-        except (AssertionError, LookupError, RecursionError):
+        except AssertionError, LookupError, RecursionError:
             break
     else:
         pytest.fail(f"none of {seeds} seeds found the bug")

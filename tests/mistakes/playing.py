@@ -48,14 +48,14 @@ class Outcome:
     """Empty at a dead end."""
 
 
-def play_lesson(lesson: Lesson, call: Call) -> list["StepPlayer"]:
+def play_lesson(lesson: Lesson, call: Call) -> list[StepPlayer]:
     """Play a lesson's solutions, and return a player for each of its tasks."""
     playthrough = Playthrough(without_alternatives(lesson), DEFAULT_SEED)
     playthrough.play()
     return step_players(playthrough, playthrough.kept, call)
 
 
-def step_players(played: LessonChecks, starts: dict[str, Runner], call: Call) -> list["StepPlayer"]:
+def step_players(played: LessonChecks, starts: dict[str, Runner], call: Call) -> list[StepPlayer]:
     """Return a player for each task of a lesson that has been played. `starts` has each task's lab."""
     steps = played.lesson.structure.steps
     return [StepPlayer(played, step, starts[step.id], call) for step in steps if step.do]

@@ -264,9 +264,13 @@ def watch_nodes(world, events):
             before, after = (get_condition(each, "Ready") for each in (old, new))
             if before and before.status == "True" != after.status:
                 events.append(["notready", change.key, world.now])
-        elif old and change.kind == "Pod" and old.metadata.deletion_timestamp is None:
-            if new is None or new.metadata.deletion_timestamp is not None:
-                events.append(["evicted", old.spec.node_name, world.now])
+        elif (
+            old
+            and change.kind == "Pod"
+            and old.metadata.deletion_timestamp is None
+            and (new is None or new.metadata.deletion_timestamp is not None)
+        ):
+            events.append(["evicted", old.spec.node_name, world.now])
 
     world.observers.append(note)
 

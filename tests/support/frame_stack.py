@@ -6,14 +6,12 @@ tested code at that depth. One oversized frame gets a large chunk, and all deepe
 """
 
 from collections.abc import Callable
-from typing import TypeVar
 
-Function = TypeVar("Function", bound=Callable)
 FRAME_SLOTS = 1 << 14
 """Chunk sizes are powers of two, so this leaves almost 128 KiB free."""
 
 
-def reserve_frame_stack(function: Function) -> Function:
+def reserve_frame_stack[Function: Callable](function: Function) -> Function:
     """Make room for everything that a function calls. This has no effect on a generator."""
     function.__code__ = function.__code__.replace(co_stacksize=FRAME_SLOTS)
     return function

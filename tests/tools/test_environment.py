@@ -36,16 +36,16 @@ def an_environment(folder: Path, script: str, version: str, python: str) -> str:
 @pytest.mark.parametrize(
     ("script", "version", "python", "whole"),
     [
-        ("#!{here}/bin/python3\n", "3.11.7", "3.11", True),
+        ("#!{here}/bin/python3\n", "3.14.7", "3.14", True),
         (
             "#!/bin/sh\n'''exec' \"{here}/bin/python\" \"$0\" \"$@\"\n' '''\n",
             "3.14.0",
             "3.14",
             True,
         ),
-        ("#!/elsewhere/.venv/bin/python3\n", "3.11.7", "3.11", False),
-        ("#!{here}/bin/python3\n", "3.10.2", "3.10", False),
-        ("#!{here}/bin/python3\n", "3.11.7", "3.13", False),
+        ("#!/elsewhere/.venv/bin/python3\n", "3.14.7", "3.14", False),
+        ("#!{here}/bin/python3\n", "3.13.2", "3.13", False),
+        ("#!{here}/bin/python3\n", "3.14.7", "3.15", False),
     ],
     ids=[
         "made here",
@@ -73,15 +73,15 @@ def test_a_half_built_environment_is_rebuilt(tmp_path: Path) -> None:
 
 def test_an_old_python_finds_a_newer_one_or_says_what_is_needed() -> None:
     def only(name: str) -> str | None:
-        return "/usr/bin/python3.12" if name == "python3.12" else None
+        return "/usr/bin/python3.14" if name == "python3.14" else None
 
-    assert environment.python_to_use((3, 10, 2), only) == "/usr/bin/python3.12"
-    with pytest.raises(SetupError, match=r"needs Python 3\.11 or later, but this is Python 3\.10"):
+    assert environment.python_to_use((3, 10, 2), only) == "/usr/bin/python3.14"
+    with pytest.raises(SetupError, match=r"needs Python 3\.14 or later, but this is Python 3\.10"):
         environment.python_to_use((3, 10, 2), lambda name: None)
 
 
 def test_a_python_that_is_too_new_is_the_last_resort() -> None:
-    assert environment.python_to_use((3, 15, 1), {"python3.12": "/a/python"}.get) == "/a/python"
+    assert environment.python_to_use((3, 15, 1), {"python3.14": "/a/python"}.get) == "/a/python"
     assert environment.python_to_use((3, 15, 1), {}.get) == sys.executable
 
 
@@ -98,7 +98,7 @@ def test_a_broken_python_on_the_path_is_ignored(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     a_program(tmp_path / "python3.14", "echo not installed >&2; exit 127")
-    newer = a_program(tmp_path / "python3.13", "echo 3.13")
+    newer = a_program(tmp_path / "python3.15", "echo 3.15")
     monkeypatch.setenv("PATH", str(tmp_path))
 
     assert environment.python_to_use((3, 10, 2)) == str(newer)
@@ -178,12 +178,12 @@ def test_pip_installs_the_packages_when_uv_fails(
 @pytest.mark.parametrize(
     ("version", "output", "advice"),
     [
-        ("3.11", "ERROR: Failed building wheel for cbor2", "no prebuilt version for Python 3.11"),
-        ("3.11", "ERROR: No matching distribution found for amqp", "index doesn't offer it"),
+        ("3.14", "ERROR: Failed building wheel for cbor2", "no prebuilt version for Python 3.14"),
+        ("3.14", "ERROR: No matching distribution found for amqp", "index doesn't offer it"),
         ("3.15", "ERROR: No matching distribution found for amqp", "too new: install Python 3.14"),
         ("3.15", "ERROR: Failed building wheel for cbor2", "too new"),
         ("3.15", "ERROR: [Errno 28] No space left on device", "The disk is full"),
-        ("3.11", "WARNING: Retry(total=4) ReadTimeoutError\nPermission denied", "output above"),
+        ("3.14", "WARNING: Retry(total=4) ReadTimeoutError\nPermission denied", "output above"),
     ],
 )
 def test_a_failed_install_names_the_cause(

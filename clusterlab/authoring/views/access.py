@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from functools import wraps
-from typing import TypeVar
 
 import msgspec
 from django.contrib.auth.decorators import login_required
@@ -18,7 +17,6 @@ from clusterlab.labs.client_json import decode_json
 from simulation.kernel.reasons import Refused
 
 View = Callable[..., HttpResponse]
-Body = TypeVar("Body")
 
 
 def for_author(view: View) -> View:
@@ -44,7 +42,7 @@ def for_author(view: View) -> View:
     return protected
 
 
-def read_body(request: HttpRequest, shape: type[Body]) -> Body:
+def read_body[Body](request: HttpRequest, shape: type[Body]) -> Body:
     """Return a request's JSON, or raise AuthoringError."""
     try:
         body: Body = decode_json(request.body, shape)

@@ -55,7 +55,7 @@ def keep_present(room: Classroom) -> None:
         head = moment.get("head") if is_here else moment.get("forks", {}).get(lab.id, 0)
         return bool(shown["on_timeline"] and now - shown["time"] <= SECOND and head == lab.head)
 
-    is_kept = any(map(is_present, room.moments, describe_moments(room)))
+    is_kept = any(map(is_present, room.moments, describe_moments(room), strict=False))
     if not is_kept and len(room.moments) < limits.BOOKMARKS_MAX:
         _add(
             room, name="", lab=lab.id, pin="", time=now, forks={}, head=lab.head, is_automatic=True

@@ -37,7 +37,7 @@ class Answer(NamedTuple):
     fields: dict[str, Any]
 
     @classmethod
-    def of(cls, visitor: permissions.Visitor, fields: dict[str, Any]) -> "Answer":
+    def of(cls, visitor: permissions.Visitor, fields: dict[str, Any]) -> Answer:
         """Return an answer as it came in; raise Refused if it has no name."""
         return cls(parse_message_id(fields), visitor, fields)
 

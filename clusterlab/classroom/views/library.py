@@ -73,7 +73,7 @@ def copy_sheet(request: HttpRequest) -> HttpResponse:
         choice = sheet_choices.read_choice(request)
         text = choice.narrow(choice.text)
         title = localize(loader.parse_sheet(text).title, get_language())
-    except (Refused, ScriptError):
+    except Refused, ScriptError:
         raise Http404 from None
     return _add_and_edit(request, LibraryFile.SHEET, title, text)
 

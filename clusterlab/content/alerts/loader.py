@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterable
 from itertools import product
 from pathlib import Path
-from typing import TypeVar
 
 import msgspec
 
@@ -28,7 +27,6 @@ ALTERNATIVES = re.compile(r"<([^<>]*\|[^<>]*)>")
 SEEDS = range(1, 41)
 CASES_MIN = 2
 """Even a cause without variables is played with different innocent changes."""
-Definition = TypeVar("Definition", Alert, Cause)
 
 
 def cause_folders(alert: Path) -> list[Path]:
@@ -46,7 +44,7 @@ def read_cause(folder: Path) -> Cause:
     return _read(folder / CAUSE_FILE, Cause)
 
 
-def _read(path: Path, wanted: type[Definition]) -> Definition:
+def _read[Definition: (Alert, Cause)](path: Path, wanted: type[Definition]) -> Definition:
     reader = YamlReader(f"{path.parent.name}/{path.name}")
     found: Definition = reader.read(read_text_file(path), wanted)
     if found is INVALID or reader.problems:

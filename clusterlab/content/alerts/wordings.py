@@ -8,12 +8,12 @@ from collections.abc import Iterator
 from contextlib import suppress
 from copy import deepcopy
 from difflib import SequenceMatcher
-from os.path import commonprefix
 from typing import Any
 
 from clusterlab.content.alerts.schema import Witness
 from simulation.formats.jsonpath import find_values, format_result, parse_jsonpath
 from simulation.kernel.records import Json, Record
+from simulation.kernel.sequences import common_prefix_length
 from simulation.kube.api.reads import list_kind
 from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json
 from simulation.kube.objects.kinds import AnyObject
@@ -95,7 +95,7 @@ def list_described(world: World, witness: Witness) -> list[list[str]]:
     for change, start, end, other_start, _ in SequenceMatcher(None, own, other).get_opcodes():
         if change in ("replace", "delete"):
             for line, altered in zip(own[start:end], [*other[other_start:], ()], strict=False):
-                same = len(commonprefix([line[::-1], altered[::-1]]))
+                same = common_prefix_length(line[::-1], altered[::-1])
                 lines.append(list(line[: len(line) - same] or line))
     # Only the first of several labels or tolerations shares a line with the heading.
     lines += [each[1:] for each in lines if LISTED.match(" ".join(each))]

@@ -1,7 +1,6 @@
 """Challenge loader. A challenge is in the lesson's folder, or it's one of the practice tasks."""
 
 from pathlib import Path
-from typing import TypeVar
 
 import msgspec
 
@@ -16,8 +15,6 @@ from clusterlab.content.tasks.schema import BUNDLED, Definition, Task
 
 SAMPLE_SEED = 1
 """The variant that pictures and tests show."""
-
-Part = TypeVar("Part")
 
 
 def challenge_folder(lesson: Lesson) -> Path:
@@ -77,6 +74,6 @@ def relative_to_lesson(lesson: Lesson, problems: list[Problem]) -> list[Problem]
     return [Problem(f"{prefix}/{each.file}", each.line, each.text) for each in problems]
 
 
-def fill(part: Part, task: Task) -> Part:
+def fill[Part](part: Part, task: Task) -> Part:
     """Return a part of a lesson, such as a step or a scene, with a variant's variables filled in."""
     return msgspec.convert(variants.fill_all(msgspec.to_builtins(part), task.variables), type(part))

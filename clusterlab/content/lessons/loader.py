@@ -72,7 +72,7 @@ class Lesson(msgspec.Struct, eq=False):
     notes: dict[str, speaker_notes.CueNotes] = {}
     """How to teach it as a class, by STEP/PHASE."""
     edition: int = archive.FIRST_EDITION
-    former: "Lesson | None" = None
+    former: Lesson | None = None
     """The other edition in a file with retired steps. Use the registry to find a lesson's editions."""
 
     @property

@@ -4,15 +4,12 @@ Such a file marks the steps and phases that a rewrite has cut as retired, and li
 It loads as two complete lessons, as if the former one were in the archive (archive.py).
 """
 
-from typing import TypeVar
-
 from msgspec.structs import replace
 
 from clusterlab.content.lessons.schema import Structure
 from clusterlab.content.texts import Section
 from clusterlab.content.yaml_reader import Path, YamlReader
 
-Value = TypeVar("Value")
 TEXT_PHASES = ("say", "recall", "predict", "see", "after", "debrief", "rule", "simplified")
 """The phases that can be retired without their step, because they don't change the lab."""
 
@@ -38,7 +35,9 @@ def former(whole: Structure) -> Structure:
     return replace(whole, steps=steps)
 
 
-def renumber(places: dict[Path, Value], whole: Structure, edition: Structure) -> dict[Path, Value]:
+def renumber[Value](
+    places: dict[Path, Value], whole: Structure, edition: Structure
+) -> dict[Path, Value]:
     """Change the paths into a file's steps to paths into an edition's steps."""
     if edition is whole:
         return places

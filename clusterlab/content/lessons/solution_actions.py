@@ -211,7 +211,7 @@ class _Reader:
             return False
         try:
             text, _ = run_filter(["sed", *shlex.split(found["script"])], source)
-        except (CommandError, ValueError):
+        except CommandError, ValueError:
             return False
         self._edit(file, text)
         if found.re is SED_PIPE:

@@ -30,8 +30,8 @@ class SectionSpec(msgspec.Struct):
     answers: str = ""
     """Letters of the answers."""
     items: bool = False
-    parts: dict[str, "SectionSpec"] = {}
-    may: dict[str, "SectionSpec"] = {}
+    parts: dict[str, SectionSpec] = {}
+    may: dict[str, SectionSpec] = {}
     """Parts that may be absent."""
 
     @property

@@ -42,7 +42,7 @@ def read_fields(text: str) -> dict[FieldPath, Field]:
     try:
         documents = list(yaml.compose_all(text, yaml.SafeLoader))
         found = [field for n, node in enumerate(documents) for field in _fields(node, (n,))]
-    except (yaml.YAMLError, RecursionError):
+    except yaml.YAMLError, RecursionError:
         return {}
     return {field.path: field for field in found if len(field.path) > 1}
 

@@ -146,7 +146,7 @@ def _settled(snapshot: Snapshot) -> Runner:
 def _passes(sandbox: Runner, pick: Pick) -> bool:
     try:
         return sandbox.value(write_check(pick).fields["expect"]) is True
-    except (InvalidPick, ExpressionError):
+    except InvalidPick, ExpressionError:
         return False
 
 

@@ -190,7 +190,7 @@ def _changed_by_solution(
     before = list_objects(sandbox)
     try:
         sandbox.run(list(solution))
-    except (ScriptError, TooMuchWork):
+    except ScriptError, TooMuchWork:
         return ()
     return tuple(changed_objects(before, list_objects(sandbox)))
 

@@ -29,9 +29,9 @@ def _describe_shop(level: LevelTry) -> str:
         with use_budget():
             try:
                 return save_drift(world, world.outside.files[SHOP_FILE])
-            except (KeyError, LoadError):
+            except KeyError, LoadError:
                 return save_drift(world, level.task.files[SHOP_FILE])
-    except (BudgetExceeded, RecursionError):
+    except BudgetExceeded, RecursionError:
         raise TooMuchWork from None
 
 

@@ -79,7 +79,7 @@ def _week_dates(first_day: str) -> dict[str, object]:
     try:
         opens = date.fromisoformat(first_day)
         return {"opens_day": opens, "due_day": opens + timedelta(days=6)}
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return {}
 
 

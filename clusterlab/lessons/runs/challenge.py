@@ -9,7 +9,6 @@ from django.dispatch import Signal
 
 from clusterlab.content.challenges.loader import (
     SAMPLE_SEED,
-    Part,
     fill,
     load_challenge,
     variant_key,
@@ -100,7 +99,7 @@ def has_hints(run: Run, lesson: Lesson) -> bool:
         return False
 
 
-def fill_variables(part: Part, run: Run, lesson: Lesson) -> Part:
+def fill_variables[Part](part: Part, run: Run, lesson: Lesson) -> Part:
     """Fill a run's variant into a part of its lesson. A challenge that doesn't load leaves the part as it is."""
     try:
         return fill(part, get_task(run, lesson))

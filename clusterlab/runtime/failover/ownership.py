@@ -134,7 +134,7 @@ class Announcer:
             try:
                 connection = self._connect()
                 connection.send_command("SET", self.key, lab, "EX", limits.SERVING_S)
-            except (redis.RedisError, OSError):
+            except redis.RedisError, OSError:
                 self.close()
                 raise
 

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -37,7 +37,6 @@ from simulation.lab.commands.api import TOO_COSTLY, ApiCall, serve_request
 
 log = logging.getLogger(__name__)
 
-Outcome = TypeVar("Outcome")
 
 SOCKET = "api"
 """The socket name for commands that carry requests. No page uses it, so no page receives their replies."""
@@ -250,7 +249,7 @@ class ApiQueue:
         return outcome
 
     @staticmethod
-    def _guard(read: Callable[[], Outcome]) -> Outcome | ApiResponse:
+    def _guard[Outcome](read: Callable[[], Outcome]) -> Outcome | ApiResponse:
         """Run code that only reads the lab, so that a bug in it costs just one response."""
         try:
             return read()

@@ -341,7 +341,7 @@ class HostedLab(Playback):
             lookback.request_frame(self.id, at, message.id, message.socket, navigation)
         except msgspec.ValidationError:
             raise Refused("message-malformed") from None
-        except (OperationalError, redis.RedisError):
+        except OperationalError, redis.RedisError:
             raise Refused("out-of-reach") from None
         return {"t": "looking", "id": message.id}
 

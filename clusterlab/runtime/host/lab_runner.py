@@ -36,7 +36,7 @@ class LabFiber(Fiber):
 
     def __init__(
         self,
-        runner: "LabRunner",
+        runner: LabRunner,
         lab: str,
         epoch: int,
         work: Callable[[], None],

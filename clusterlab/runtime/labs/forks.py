@@ -9,7 +9,7 @@ that a learner ever went back from. Its forks survive, and their history then st
 """
 
 from collections.abc import Callable, Container
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 from django.db import transaction
@@ -25,7 +25,6 @@ from simulation.kernel.units import SECOND
 from simulation.lab.genesis import Genesis
 from simulation.scenarios.runner import Snapshot
 
-Result = TypeVar("Result")
 NOT_CHANGES = ("cancel", "save-file")
 """Undo looks past these. The editor has its own history, and saves its files again in the fork."""
 ONE_ACTION = SECOND
@@ -139,7 +138,7 @@ def _copy_journal(entries: list[JournalEntry], lab: Lab) -> None:
     JournalEntry.objects.bulk_create(entries)
 
 
-def retry_until_pinned(action: Callable[[], Result]) -> Result:
+def retry_until_pinned[Result](action: Callable[[], Result]) -> Result:
     """Run an action, and retry it for a few seconds if it needs a pin that a host is still saving."""
     deadline = clock.monotonic() + limits.PIN_WAIT_S
     while True:

@@ -164,7 +164,7 @@ def _serve_requests(lab: str, deadline: float) -> None:
             return
         try:
             reply = _frame_at_in_slices(lab, request.at, deadline, request.navigation)
-        except (DatabaseError, redis.RedisError):
+        except DatabaseError, redis.RedisError:
             # Viewers resend a request that gets no reply.
             raise
         except Exception:

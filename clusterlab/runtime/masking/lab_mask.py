@@ -50,7 +50,7 @@ class LabMask:
     def _mask_line(self, line: bytes) -> bytes:
         try:
             masked = self.mask_json(line)
-        except (msgspec.DecodeError, UnicodeDecodeError):
+        except msgspec.DecodeError, UnicodeDecodeError:
             return self._narrow(line).mask_text(line.decode(errors="replace")).encode()
         return line if masked is None else msgspec.json.encode(masked)
 

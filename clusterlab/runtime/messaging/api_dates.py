@@ -32,7 +32,7 @@ def shift_dates(path: str, body: bytes, seconds: int) -> bytes:
         content = msgspec.json.decode(body)
         _shift_object(content, seconds, bool(BUILT_IN_PATH.match(path)))
         return msgspec.json.encode(content) + b"\n"
-    except (msgspec.DecodeError, RecursionError):
+    except msgspec.DecodeError, RecursionError:
         return body
 
 

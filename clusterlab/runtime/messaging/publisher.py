@@ -83,7 +83,9 @@ def _replace_oversized(content: dict[str, Any], size: int) -> dict[str, Any]:
     reason = {"key": "frame-too-large", "params": {"size": size, "limit": limits.FRAME_BYTES_MAX}}
     if content["t"] == "snapshot":
         return {"t": "trouble", "reason": reason}
-    recipient = {name: content[name] for name in ("id", "socket") if name in content}
+    recipient: dict[str, Any] = {
+        name: content[name] for name in ("id", "socket") if name in content
+    }
     return {"t": "refused", **recipient, "reason": reason}
 
 

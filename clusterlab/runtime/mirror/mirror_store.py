@@ -6,7 +6,7 @@ current cue. Secret values are masked before they're stored.
 
 import secrets
 from collections.abc import Callable
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -19,7 +19,6 @@ from clusterlab.runtime.mirror.secret_masking import (
     mask_manifest,
 )
 
-Result = TypeVar("Result")
 View = Literal["", "nodes", "apps"]
 Panel = Literal["", "terminal", "editor", "browser"]
 Overlay = dict[str, str | int | float | bool]
@@ -115,7 +114,7 @@ def load(room_id: str) -> Mirror:
     return _decode(keys.connection().get(keys.class_mirror(room_id)))
 
 
-def change(room_id: str, edit: Callable[[Mirror], Result]) -> Result:
+def change[Result](room_id: str, edit: Callable[[Mirror], Result]) -> Result:
     """Edit a class's mirror atomically. `edit` runs again if another process got there first."""
     key = keys.class_mirror(room_id)
 

@@ -49,5 +49,5 @@ def read_last_start(folder: Path) -> LastStart | None:
     """Return the record, or None if no site has left a readable one."""
     try:
         return msgspec.json.decode((folder / LAST_START).read_bytes(), type=LastStart)
-    except (FileNotFoundError, msgspec.DecodeError):
+    except FileNotFoundError, msgspec.DecodeError:
         return None

@@ -19,7 +19,7 @@ def current_release() -> str:
             argv = ["git", "-C", str(settings.BASE_DIR), "rev-parse", "HEAD"]
             return subprocess.run(argv, capture_output=True, text=True, check=True).stdout.strip()
         package = metadata.distribution("clusterlab")
-    except (OSError, subprocess.CalledProcessError, metadata.PackageNotFoundError):
+    except OSError, subprocess.CalledProcessError, metadata.PackageNotFoundError:
         return UNKNOWN
     origin = json.loads(package.read_text("direct_url.json") or "{}")
     if vcs := origin.get("vcs_info"):

@@ -28,5 +28,5 @@ def renew(site: str) -> None:
     """Renew the claim, ignoring a Redis outage."""
     try:
         try_acquire(site)
-    except (redis.RedisError, OSError):
+    except redis.RedisError, OSError:
         return

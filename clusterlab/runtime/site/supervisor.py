@@ -195,7 +195,7 @@ def _version(binary: str) -> tuple[int, int]:
     """Return a server's major and minor version, or (0, 0) if it doesn't run on this machine."""
     try:
         result = subprocess.run([binary, "--version"], capture_output=True, text=True, timeout=10)
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return 0, 0
     found = re.search(r"\bv=(\d+)\.(\d+)", result.stdout)
     return (int(found[1]), int(found[2])) if found else (0, 0)

@@ -14,14 +14,13 @@ from collections.abc import Callable
 from importlib.metadata import version
 from importlib.util import cache_from_source
 from pathlib import Path
-from typing import TypeVar, cast
+from typing import cast
 
 from django.conf import settings
 
 import clusterlab
 import simulation
 
-Value = TypeVar("Value")
 FOLDER = Path(cache_from_source(__file__)).parent / "built"
 PARSERS = ("common-expression-language", "markdown-it-py", "msgspec", "PyYAML")
 NOT_SOURCES = {"__pycache__", "packed"}
@@ -51,7 +50,7 @@ _CODE = repr((sys.version, *map(version, PARSERS))).encode() + _hash_folders(
 )
 
 
-def load_or_build(name: str, build: Callable[[], Value], *folders: Path) -> Value:
+def load_or_build[Value](name: str, build: Callable[[], Value], *folders: Path) -> Value:
     """Return the result of `build`, which may read the folders. Each name has one entry, so old ones don't pile up."""
     path, inputs = FOLDER / name, _CODE + _hash_folders(*folders)
     with contextlib.suppress(OSError):

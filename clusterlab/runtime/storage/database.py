@@ -12,7 +12,7 @@ from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db import (
     DatabaseError,
@@ -28,7 +28,6 @@ from clusterlab.runtime import limits
 from clusterlab.runtime.models import Installation
 
 log = logging.getLogger(__name__)
-T = TypeVar("T")
 
 
 class DatabaseUnavailable(OperationalError):
@@ -77,7 +76,7 @@ class Storage:
                 closing.result(limits.PATIENCE_S)
             self._thread = None
 
-    def do(self, function: Callable[[], T], patience_s: float = 0.0) -> T:
+    def do[T](self, function: Callable[[], T], patience_s: float = 0.0) -> T:
         """Run an operation and return its result. Raise DatabaseUnavailable if it takes longer than a host may
         wait.
 
@@ -136,7 +135,7 @@ class Storage:
         self._unresponsive_since = self._unresponsive_since or clock.monotonic()
         self._running = self._thread.submit(self._timed, function)
 
-    def _timed(self, function: Callable[[], T]) -> T:
+    def _timed[T](self, function: Callable[[], T]) -> T:
         started = clock.monotonic()
         try:
             return _run_with_connection(function)
@@ -185,7 +184,7 @@ def _name_of(function: Callable[..., object]) -> str:
     return function.__qualname__
 
 
-def _run_with_connection(function: Callable[[], T]) -> T:
+def _run_with_connection[T](function: Callable[[], T]) -> T:
     close_old_connections()
     try:
         return function()

@@ -36,7 +36,9 @@ class ReadLog:
         """Note a line, unless the page ran it for its own use."""
         if query.get("is_lookup") or len(self.unsaved) >= limits.READ_LINES_MAX:
             return
-        fields = {key: query[key] for key in ("line", "server", "inside", "status") if key in query}
+        fields: dict[str, Any] = {
+            key: query[key] for key in ("line", "server", "inside", "status") if key in query
+        }
         content = msgspec.json.encode(ReadLine(seq, at, fields, secrets.token_hex(4)))
         if len(content) <= limits.READ_LINE_BYTES_MAX:
             self.unsaved.append((actor, content))

@@ -72,7 +72,9 @@ def _match(pattern: str, path: str) -> str:
         pattern_parts = pattern_parts[1:]
     for start in range(len(parts) if is_recursive else 1):
         end = start + len(pattern_parts)
-        if end <= len(parts) and all(map(fnmatchcase, parts[start:end], pattern_parts)):
+        if end <= len(parts) and all(
+            map(fnmatchcase, parts[start:end], pattern_parts, strict=False)
+        ):
             return "/" + "/".join(parts[:end])
     return ""
 

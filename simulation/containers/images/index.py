@@ -36,7 +36,7 @@ ADDITIVE_MAPS = ("env", "files", "pages", "calls")
 class ImageIndex:
     """Image entries by repository. An entry replaces an earlier one with the same name."""
 
-    def __init__(self, entries: Iterable[Json] = (), parent: "ImageIndex | None" = None) -> None:
+    def __init__(self, entries: Iterable[Json] = (), parent: ImageIndex | None = None) -> None:
         self.parent = parent
         self.exact: dict[str, Json] = {}
         self.patterns: dict[str, Json] = {}

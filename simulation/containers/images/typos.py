@@ -1,7 +1,8 @@
 """Typo detection for image repository names."""
 
 from collections.abc import Iterable
-from posixpath import commonprefix
+
+from simulation.kernel.sequences import common_prefix_length
 
 SHORTEST_PART = 5
 """Shorter account and image names are often one letter apart by chance."""
@@ -24,9 +25,9 @@ def _is_typo(typed: str, intended: str) -> bool:
     """Return whether one character is missing, added or wrong, or two neighbors are swapped."""
     if len(intended) < SHORTEST_PART:
         return False
-    start = len(commonprefix((typed, intended)))
+    start = common_prefix_length(typed, intended)
     typed, intended = typed[start:][::-1], intended[start:][::-1]
-    end = len(commonprefix((typed, intended)))
+    end = common_prefix_length(typed, intended)
     typed, intended = typed[end:], intended[end:]
     if (typed + intended).isdigit():
         # Numbered names, such as team1 and team2, differ on purpose.

@@ -75,7 +75,7 @@ class Group(Record):
     """The tokens between a pair of brackets."""
 
     bracket: str
-    tokens: "Tokens"
+    tokens: Tokens
 
 
 Tokens = tuple[str | Group, ...]
@@ -513,7 +513,7 @@ class Analyzer:
         self.is_in_request_handler, self.program.is_partial = True, False
         try:
             self._run_function(handler, [Symbol("req"), Symbol("res"), UNKNOWN])
-        except (Exit, TooComplex):
+        except Exit, TooComplex:
             return None
         if self.program.is_partial or not self.written:
             return None

@@ -177,7 +177,7 @@ def to_json(value: object, sort_keys: bool = False) -> str | Unknown:
             text += part
             if len(text) > VALUE_CHARACTERS_MAX:
                 return UNKNOWN
-    except (TypeError, ValueError, RecursionError):
+    except TypeError, ValueError, RecursionError:
         return UNKNOWN
     return text
 

@@ -144,7 +144,7 @@ class Analyzer:
         try:
             self._block(tree.body)
             self.program.may_block |= MAY_BLOCK.search(self.text) is not None
-        except (BlocksForever, Return):
+        except BlocksForever, Return:
             self.program.exit_code = None
 
     def _location(self, line: int, scope: str) -> tuple[str, str]:
@@ -501,7 +501,7 @@ class Analyzer:
         except Exit:
             is_caught = self.program.framework != HTTP_SERVER and not self.program.is_partial
             return Response(500, "Internal Server Error") if is_caught else None
-        except (BlocksForever, TooComplex):
+        except BlocksForever, TooComplex:
             return None
         if self.program.is_partial:
             return None

@@ -9,7 +9,6 @@ from simulation.containers.languages.limits import SOURCE_CHARACTERS_MAX, SOURCE
 from simulation.kernel.budget import allow_slice
 
 GRAMMAR = (3, 11)
-# Before Python 3.11.5, a possessive repeat of a group ends in the wrong place (gh-106052).
 FIELD = r"\{(?>(?:(?!\1)[^{}\\\n])*)"
 NEWER_F_STRING = re.compile(
     rf"""\b(?:[fF][rR]?|[rR][fF])(["'])(?>(?:(?!\1)[^{{\n]|{FIELD}\}})*){FIELD}(?:\1|[\\\n])"""
@@ -33,5 +32,5 @@ def parse(text: str) -> ast.Module | SyntaxError | None:
     except SyntaxError as error:
         may_be_newer_syntax = NEWER_SYNTAX.search(error.text or "") or "f-string" in error.msg
         return None if may_be_newer_syntax else error.with_traceback(None)
-    except (MemoryError, RecursionError, ValueError):
+    except MemoryError, RecursionError, ValueError:
         return None

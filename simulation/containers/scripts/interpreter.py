@@ -79,7 +79,7 @@ class JobExit(Exception):
 class LiveSink(Sink):
     """Output that takes effect immediately, so it isn't repeated in a replay."""
 
-    def __init__(self, shell: "ScriptShell", emit: Callable[[str], None], path: str = "") -> None:
+    def __init__(self, shell: ScriptShell, emit: Callable[[str], None], path: str = "") -> None:
         super().__init__([], STDOUT, not path)
         self.shell, self.emit, self.path = shell, emit, path
 
@@ -98,7 +98,7 @@ class ScriptShell(Interpreter):
         self,
         host: JobHost,
         builtins: Mapping[str, Builtin],
-        run_program: Callable[["ScriptShell", list[str], Streams, bool], int],
+        run_program: Callable[[ScriptShell, list[str], Streams, bool], int],
     ) -> None:
         self.job, self.run, self.run_program = host.job, host.script, run_program
         self.frame, self.child_index = self.job.frame, 0

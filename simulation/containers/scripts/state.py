@@ -45,7 +45,7 @@ class Frame(State, omit_defaults=True):
     scope: Scope | None = None
     """The shell's state after the previous item."""
     steps: list[CommandResult] = []
-    children: list["Frame"] = []
+    children: list[Frame] = []
     """The results and the nested frames of the current item."""
     stdout: str = ""
     stderr: str = ""

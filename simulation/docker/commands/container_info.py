@@ -147,8 +147,10 @@ def _should_list(machine: Machine, call: ParsedCommand, container: Container) ->
 
 def _matches_filter(machine: Machine, name: str, value: str, container: Container) -> bool:
     checks: dict[str, Callable[[], bool]] = {
-        "ancestor": lambda: value
-        in (container.spec.image, image_name(machine, container), truncate_id(container.image)),
+        "ancestor": lambda: (
+            value
+            in (container.spec.image, image_name(machine, container), truncate_id(container.image))
+        ),
         "exited": lambda: container.state == EXITED and str(container.exit_code) == value,
         "id": lambda: container.id.startswith(value),
         "label": lambda: any(

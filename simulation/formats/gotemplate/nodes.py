@@ -46,7 +46,7 @@ class Chain:
     """Fields that are read from the result of a pipeline or function."""
 
     offset: int
-    source: "Pipeline | Function"
+    source: Pipeline | Function
     fields: tuple[str, ...]
 
     def __str__(self) -> str:
@@ -58,8 +58,8 @@ class Command:
     """One stage of a pipeline: an operand and its arguments."""
 
     offset: int
-    first: "Operand"
-    arguments: "list[Operand]"
+    first: Operand
+    arguments: list[Operand]
 
     def __str__(self) -> str:
         return " ".join(map(_as_operand, (self.first, *self.arguments)))
@@ -85,8 +85,8 @@ class Block:
     """An if, with or range. Each `else if` or `else with` adds a branch."""
 
     keyword: str
-    branches: "list[tuple[Pipeline, Body]]"
-    otherwise: "Body"
+    branches: list[tuple[Pipeline, Body]]
+    otherwise: Body
 
 
 @dataclass(slots=True)

@@ -39,7 +39,7 @@ class Values(Typed, dict[str, Any]):
         charge(len(self) // 8)
         return dict(self)
 
-    def Table(self, path: str) -> "Values":
+    def Table(self, path: str) -> Values:
         table: Any = self
         for key in path.split("."):
             charge(1)
@@ -77,11 +77,11 @@ class Files(Typed, dict[str, bytes]):
         charge(2 * text.count("\n"))
         return Strings(text.removesuffix("\n").split("\n") if text else ())
 
-    def Glob(self, pattern: str) -> "Files":
+    def Glob(self, pattern: str) -> Files:
         charge(len(pattern))
         try:
             regex = Pattern(f"^({_glob_as_regex(pattern)})$")
-        except (InvalidPattern, UnsupportedPattern):
+        except InvalidPattern, UnsupportedPattern:
             # Helm falls back on every file.
             return self
         return Files({name: data for name, data in self.items() if regex.matches(name)})

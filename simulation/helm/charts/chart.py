@@ -45,7 +45,7 @@ class Chart(Record):
     """What templates see as `.Files`, including crds/."""
     schema: str = ""
     lock: Json | None = None
-    subcharts: "tuple[Chart, ...]" = ()
+    subcharts: tuple[Chart, ...] = ()
     """Helm's release record leaves these out."""
     values_text: str = ""
     """values.yaml with its comments. Helm's release record leaves it out."""
@@ -203,7 +203,7 @@ def chart_from_json(fields: Any) -> Chart:
             _decode(stored.schema),
             stored.lock,
         )
-    except (msgspec.ValidationError, binascii.Error, ValueError, OverflowError):
+    except msgspec.ValidationError, binascii.Error, ValueError, OverflowError:
         raise HelmError("the release's chart is not valid") from None
 
 

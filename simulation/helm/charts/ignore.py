@@ -47,4 +47,4 @@ def _matches(pattern: str, path: str) -> bool:
 def matches_path(pattern: str, path: str) -> bool:
     """Return whether a path matches a pattern in which no wildcard matches a slash."""
     patterns, names = pattern.replace("[^", "[!").split("/"), path.split("/")
-    return len(patterns) == len(names) and all(map(fnmatchcase, names, patterns))
+    return len(patterns) == len(names) and all(map(fnmatchcase, names, patterns, strict=False))

@@ -88,7 +88,7 @@ def _filter(call: ParsedCommand, revisions: list[Release]) -> list[Release]:
             Pattern(call.flag("filter")),
             parse_label_selector(call.flag("selector")),
         )
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         raise HelmError(f"error parsing regexp: `{call.flag('filter')}`") from None
     except SelectorError as error:
         raise HelmError(error.refused.message) from None

@@ -102,7 +102,7 @@ def search_repo(world: KubectlWorld, call: ParsedCommand, workspace: Workspace) 
     known, query = _configured(workspace, "no repositories configured"), " ".join(call.args)
     try:
         pattern = Pattern(query) if call.bool_flag("regexp") else None
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         raise HelmError(f"error parsing regexp: `{query}`") from None
     found = []
     for repository in sorted(name for name in known if is_bundled(known[name])):

@@ -17,4 +17,4 @@ def format_table(rows: Sequence[Sequence[str]], width_max: int = 0) -> str:
         ]
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     charge_characters(len(rows) * sum(widths))
-    return "".join("\t".join(map(str.ljust, row, widths)) + "\n" for row in rows)
+    return "".join("\t".join(map(str.ljust, row, widths, strict=False)) + "\n" for row in rows)

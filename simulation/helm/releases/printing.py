@@ -26,7 +26,7 @@ def format_time(calendar: Calendar, stored: str, layout: str = "%a %b %e %H:%M:%
     fraction = FRACTION.search(stored)
     try:
         date = calendar.date_of(calendar.instant_of(FRACTION.sub("", stored)))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return "-"
     return date.strftime(layout.replace("%f", fraction[0][:10] if fraction else ""))
 

@@ -89,6 +89,6 @@ class Release(Record, omit_defaults=True):
             return "MISSING"
         return f"{self.chart_field('name')}-{self.chart_field('version')}"
 
-    def with_info(self, **changes: Any) -> "Release":
+    def with_info(self, **changes: Any) -> Release:
         """Return a copy with some fields of `info` replaced."""
         return msgspec.structs.replace(self, info=msgspec.structs.replace(self.info, **changes))

@@ -7,7 +7,7 @@ of steps, which are plain data. A step's action changes nothing in the lab: it r
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Any, Concatenate, NamedTuple, ParamSpec
+from typing import Any, Concatenate, NamedTuple
 
 from msgspec.structs import replace
 
@@ -21,7 +21,6 @@ from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.operation import Operation, Step
 from simulation.kubectl.session import Session
 
-P = ParamSpec("P")
 WAIT = None
 """Makes a step run again a moment later."""
 
@@ -94,7 +93,7 @@ ACTIONS: dict[str, Callable[..., Outcome]] = {}
 """Checkpoints hold these names and the order of each action's arguments, so neither may change."""
 
 
-def action(name: str) -> Callable[[Callable[Concatenate[Run, P], Outcome]], Callable[P, Step]]:
+def action[**P](name: str) -> Callable[[Callable[Concatenate[Run, P], Outcome]], Callable[P, Step]]:
     """Register an action. Calling it then returns a step that runs it later."""
 
     def register(function: Callable[Concatenate[Run, P], Outcome]) -> Callable[P, Step]:

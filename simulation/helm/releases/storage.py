@@ -47,7 +47,7 @@ def decode_release(secret: Secret) -> Release | None:
                 return None
         charge(2 * (data.count(b",") + data.count(b"[") + data.count(b"{")))
         release = msgspec.json.decode(data, type=Release)
-    except (ValueError, zlib.error, msgspec.DecodeError, RecursionError):
+    except ValueError, zlib.error, msgspec.DecodeError, RecursionError:
         return None
     if depth_of([release.chart, release.config]) > VALUES_DEPTH_MAX:
         return None

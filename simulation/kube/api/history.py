@@ -51,7 +51,7 @@ class ObjectChange(NamedTuple):
 class StoredHistory:
     """The history of a kind whose objects are all in the store."""
 
-    def __init__(self, cluster: "ApiCluster", kind: str) -> None:
+    def __init__(self, cluster: ApiCluster, kind: str) -> None:
         self._cluster, self._kind = cluster, kind
         self.oldest, self.version = cluster.store.oldest_version, cluster.store.version
 
@@ -107,7 +107,7 @@ class ConfigMapHistory(StoredHistory):
 class VirtualHistory:
     """The history of a virtual kind, built by diffing reads. Changes between two reads are merged."""
 
-    def __init__(self, cluster: "ApiCluster", kind: str) -> None:
+    def __init__(self, cluster: ApiCluster, kind: str) -> None:
         self._kind = kind
         self._changes: list[ObjectChange] = []
         self._objects = self._read(cluster)
@@ -135,7 +135,7 @@ class VirtualHistory:
         """Return the changes after a known version, oldest first."""
         return self._changes[bisect_right(self._changes, version, key=lambda each: each.version) :]
 
-    def catch_up(self, cluster: "ApiCluster") -> None:
+    def catch_up(self, cluster: ApiCluster) -> None:
         """Read the objects again, but only if they may have changed."""
         if self._kind == "Lease" or self._latest_source(cluster) != self._source_version:
             self.refresh(cluster)
@@ -144,7 +144,7 @@ class VirtualHistory:
         elif cluster.events.rows(cluster.now) != self._rows:
             self.refresh(cluster)
 
-    def refresh(self, cluster: "ApiCluster") -> None:
+    def refresh(self, cluster: ApiCluster) -> None:
         """Read the objects again, and log how they differ from the previous read."""
         before, since = self._objects, self.version
         after = self._objects = self._read(cluster)
@@ -161,7 +161,7 @@ class VirtualHistory:
             self.oldest = self._changes[excess - 1].version
             del self._changes[:excess]
 
-    def _read(self, cluster: "ApiCluster") -> dict[str, AnyObject]:
+    def _read(self, cluster: ApiCluster) -> dict[str, AnyObject]:
         """Return the current objects, and note their version and what they were computed from."""
         self._source_version = self._latest_source(cluster)
         self._rows: list[EventRow] = []
@@ -174,11 +174,11 @@ class VirtualHistory:
             self.version = version_at(cluster.now, self.version)
         return {key_of(each): each for each in list_kind(cluster, self._kind)}
 
-    def _latest_source(self, cluster: "ApiCluster") -> int:
+    def _latest_source(self, cluster: ApiCluster) -> int:
         return max(map(cluster.store.changed_at, SOURCES.get(self._kind, (self._kind,))))
 
     def _change(
-        self, cluster: "ApiCluster", since: int, old: AnyObject | None, new: AnyObject
+        self, cluster: ApiCluster, since: int, old: AnyObject | None, new: AnyObject
     ) -> ObjectChange:
         if since < new.metadata.resource_version <= self.version:
             return ObjectChange(new.metadata.resource_version, old, new)
@@ -192,7 +192,7 @@ class VirtualHistory:
 History = StoredHistory | VirtualHistory
 
 
-def history_of(cluster: "ApiCluster", kind: str) -> History:
+def history_of(cluster: ApiCluster, kind: str) -> History:
     """Return a kind's history for a list. A watch can continue from its version."""
     cached_history: VirtualHistory | None = cluster.virtual_histories.get(kind)
     if cached_history is not None:
@@ -203,7 +203,7 @@ def history_of(cluster: "ApiCluster", kind: str) -> History:
     return history
 
 
-def watched_history(cluster: "ApiCluster", kind: str) -> History:
+def watched_history(cluster: ApiCluster, kind: str) -> History:
     """Return a kind's history for a watch. This is cheap if nothing has changed."""
     cached_history: VirtualHistory | None = cluster.virtual_histories.get(kind)
     if cached_history is None:
@@ -217,7 +217,7 @@ def with_version(obj: AnyObject, version: int) -> AnyObject:
     return replace(obj, metadata=replace(obj.metadata, resource_version=version))
 
 
-def _create_history(cluster: "ApiCluster", kind: str) -> History:
+def _create_history(cluster: ApiCluster, kind: str) -> History:
     if kind == config_maps.KIND:
         return ConfigMapHistory(cluster, kind)
     if kind not in VIRTUAL_KINDS:

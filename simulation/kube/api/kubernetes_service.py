@@ -68,14 +68,14 @@ def build_endpoint_slice(addresses: list[str]) -> EndpointSlice:
     return EndpointSlice(meta, "discovery.k8s.io/v1", endpoints=endpoints, ports=ports)
 
 
-def on_change(cluster: "ApiCluster", change: Change) -> None:
+def on_change(cluster: ApiCluster, change: Change) -> None:
     """Schedule a reconciliation if a committed change affects the Service."""
     is_deleted = change.new is None and change.key == KEY and change.kind in MANAGED_KINDS
     if is_deleted or _adds_or_removes_a_server(cluster, change):
         _schedule_reconcile(cluster)
 
 
-def _adds_or_removes_a_server(cluster: "ApiCluster", change: Change) -> bool:
+def _adds_or_removes_a_server(cluster: ApiCluster, change: Change) -> bool:
     if change.kind != "Node" or (change.old is not None and change.new is not None):
         return False
     node = change.new_or_old
@@ -85,12 +85,12 @@ def _adds_or_removes_a_server(cluster: "ApiCluster", change: Change) -> bool:
     return has_slice and "control-plane" in node_roles(node)
 
 
-def _schedule_reconcile(cluster: "ApiCluster") -> None:
+def _schedule_reconcile(cluster: ApiCluster) -> None:
     due = (cluster.now // RECONCILE_INTERVAL + 1) * RECONCILE_INTERVAL
     cluster.timeline.at(due, PURPOSE, KEY, (), Phase.API)
 
 
-def reconcile(cluster: "ApiCluster", event: Event) -> None:
+def reconcile(cluster: ApiCluster, event: Event) -> None:
     """Restore the Service and its endpoints, retrying until they are correct."""
     writes = _needed_writes(cluster)
     if not writes:
@@ -102,7 +102,7 @@ def reconcile(cluster: "ApiCluster", event: Event) -> None:
     _schedule_reconcile(cluster)
 
 
-def _needed_writes(cluster: "ApiCluster") -> tuple[Write, ...]:
+def _needed_writes(cluster: ApiCluster) -> tuple[Write, ...]:
     """Return the writes that bring the Service and its EndpointSlice up to date."""
     writes = []
     if cluster.store.get(Service, KEY) is None:

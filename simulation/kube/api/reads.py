@@ -41,7 +41,7 @@ HEALTH_PORTS = {"controller-manager": 10257, "scheduler": 10259}
 """The health check ports of an API server's local components (pkg/controlplane/instance.go)."""
 
 
-def list_kind(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
+def list_kind(cluster: ApiCluster, kind: str) -> list[AnyObject]:
     """Return all objects of a kind, sorted by namespace and name."""
     if kind == "Event":
         rows = cluster.events.rows(cluster.now)
@@ -67,7 +67,7 @@ def list_kind(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
     return cluster.store.list(kind)
 
 
-def lookup_object(cluster: "ApiCluster", kind: str, namespace: str, name: str) -> AnyObject | None:
+def lookup_object(cluster: ApiCluster, kind: str, namespace: str, name: str) -> AnyObject | None:
     """Return one object, or None. The namespace is empty for cluster-scoped kinds."""
     if kind in VIRTUAL_KINDS:
         for each in list_kind(cluster, kind):
@@ -77,13 +77,13 @@ def lookup_object(cluster: "ApiCluster", kind: str, namespace: str, name: str) -
     return cluster.store.get(kind, f"{namespace}/{name}" if namespace else name)
 
 
-def lookup_by_key(cluster: "ApiCluster", kind: str, key: str) -> AnyObject | None:
+def lookup_by_key(cluster: ApiCluster, kind: str, key: str) -> AnyObject | None:
     """Return the object with a key ("namespace/name", or only a name), or None."""
     namespace, _, name = key.rpartition("/")
     return lookup_object(cluster, kind, namespace, name)
 
 
-def lookup_virtual(cluster: "ApiCluster", kind: str, key: str, verb: str) -> AnyObject | None:
+def lookup_virtual(cluster: ApiCluster, kind: str, key: str, verb: str) -> AnyObject | None:
     """Return an object that exists without being stored, if the verb can change it."""
     # The holder of a lease recreates it at its next heartbeat.
     can_change = kind in (ROLE, BINDING, "ConfigMap", "ServiceCIDR") or (
@@ -136,7 +136,7 @@ def build_event(row: EventRow, name: str = "", uid: str = "") -> Event:
     )
 
 
-def _endpoints(cluster: "ApiCluster") -> list[AnyObject]:
+def _endpoints(cluster: ApiCluster) -> list[AnyObject]:
     """Return the Endpoints derived from EndpointSlices, plus those that users created."""
     by_key: dict[str, AnyObject] = {}
     subsets: dict[str, dict[str, Any]] = {}
@@ -172,13 +172,13 @@ def _endpoints(cluster: "ApiCluster") -> list[AnyObject]:
     return [by_key[key] for key in sorted(by_key)]
 
 
-def _config_maps(cluster: "ApiCluster") -> list[AnyObject]:
+def _config_maps(cluster: ApiCluster) -> list[AnyObject]:
     stored = {key_of(each): each for each in cluster.store.list("ConfigMap")}
     by_key: dict[str, AnyObject] = {**built_in_config_maps(cluster), **stored}
     return [by_key[key] for key in sorted(by_key)]
 
 
-def _component_statuses(cluster: "ApiCluster") -> list[AnyObject]:
+def _component_statuses(cluster: ApiCluster) -> list[AnyObject]:
     """Return the current health of an API server's local components."""
     server = cluster.api.pick_server(cluster, INTERNET)
     statuses: list[AnyObject] = []
@@ -235,7 +235,7 @@ def _optional_port_fields(port: EndpointPort) -> dict[str, str]:
     return {name: text for name, text in fields.items() if text}
 
 
-_VIRTUAL_LISTERS: dict[str, Callable[["ApiCluster"], list[AnyObject]]] = {
+_VIRTUAL_LISTERS: dict[str, Callable[[ApiCluster], list[AnyObject]]] = {
     "ComponentStatus": _component_statuses,
     "ConfigMap": _config_maps,
     "Endpoints": _endpoints,

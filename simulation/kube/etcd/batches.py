@@ -67,5 +67,5 @@ def _summarize_write(write: Write, result: Result | None = None) -> WriteSummary
 
 def summarize_applied_item(item: BatchItem, results: list[Result], unanswered: bool) -> BatchItem:
     """Return an applied item without its objects: the writer, the writes and their results."""
-    lines = tuple(map(_summarize_write, item.writes, results))
+    lines = tuple(map(_summarize_write, item.writes, results, strict=False))
     return BatchItem(item.request, item.client, (), (), lines, unanswered)

@@ -50,7 +50,7 @@ class LeadershipObserver:
     def __init__(self, state: LeadershipState) -> None:
         self.state = state
 
-    def on_member_changed(self, cluster: "EtcdCluster", member: str, role: Role, term: int) -> None:
+    def on_member_changed(self, cluster: EtcdCluster, member: str, role: Role, term: int) -> None:
         """Record a change in a member's role or term."""
         candidates = self.state.candidate_terms
         if role is Role.LEADER:
@@ -65,7 +65,7 @@ class LeadershipObserver:
             self._end_candidacy(cluster, member, role, term)
         self.check_leadership(cluster)
 
-    def _end_candidacy(self, cluster: "EtcdCluster", member: str, role: Role, term: int) -> None:
+    def _end_candidacy(self, cluster: EtcdCluster, member: str, role: Role, term: int) -> None:
         """Handle the end of a candidacy. If all of a term's candidates end without a winner, report a split vote."""
         candidates, instances = self.state.candidate_terms, cluster.consensus.state.instances
         election_term = candidates[member]
@@ -93,7 +93,7 @@ class LeadershipObserver:
             }  # fmt: skip
             cluster.add_to_ledger("etcd-split-vote", "Member/etcd", (cluster.last_fault,), **params)
 
-    def check_leadership(self, cluster: "EtcdCluster") -> None:
+    def check_leadership(self, cluster: EtcdCluster) -> None:
         """Start the leaderless timer if the group has a quorum but no leader, and otherwise clear it."""
         state = self.state
         self._check_disks(cluster)
@@ -108,7 +108,7 @@ class LeadershipObserver:
             due = cluster.now + LEADERLESS_GRACE
             cluster.timeline.at(due, "etcd/leaderless", "", (cluster.now,), Phase.API)
 
-    def _check_disks(self, cluster: "EtcdCluster") -> None:
+    def _check_disks(self, cluster: EtcdCluster) -> None:
         is_stalled = majority_disk_delay(cluster.consensus) >= cluster.settings.etcd_request_timeout
         if is_stalled != self.state.is_stalled:
             self.state.is_stalled = is_stalled
@@ -116,9 +116,7 @@ class LeadershipObserver:
                 cluster.add_to_ledger("etcd-too-slow", "Member/etcd", (cluster.last_fault,))
             cluster.timeline.at(cluster.now, "etcd/led", "", (), Phase.API)
 
-    def record_quorum_change(
-        self, cluster: "EtcdCluster", has_quorum: bool, cause: int = 0
-    ) -> None:
+    def record_quorum_change(self, cluster: EtcdCluster, has_quorum: bool, cause: int = 0) -> None:
         """Record a story entry when the quorum is lost or restored."""
         state = self.state
         # A lost leader and the next election have their own story entries.
@@ -140,7 +138,7 @@ class LeadershipObserver:
             key = "quorum-lost"
         cluster.add_to_ledger(key, "Member/etcd", (cause or cluster.last_fault,), **params)
 
-    def on_leaderless_timeout(self, cluster: "EtcdCluster", event: Event) -> None:
+    def on_leaderless_timeout(self, cluster: EtcdCluster, event: Event) -> None:
         """Start failing writes, because the group has been leaderless for too long."""
         if event.data == (self.state.leaderless_since,) and not self.state.is_leader_lost:
             self.state.is_leader_lost = True

@@ -22,7 +22,7 @@ ETCD = "etcd"
 PROCESSES = (ETCD, API_SERVER, "kube-controller-manager", "kube-scheduler")
 
 
-def kill_component(cluster: "FaultsCluster", node: str, process: str) -> None:
+def kill_component(cluster: FaultsCluster, node: str, process: str) -> None:
     """Kill a control plane process. `on_component_exited` handles the effects."""
     machine = cluster.machines[node]
     if process in machine.stopped:
@@ -32,7 +32,7 @@ def kill_component(cluster: "FaultsCluster", node: str, process: str) -> None:
     stop_component(cluster, node, process, cause)
 
 
-def stop_component(cluster: "FaultsCluster", node: str, process: str, cause: int) -> None:
+def stop_component(cluster: FaultsCluster, node: str, process: str, cause: int) -> None:
     """Stop a control plane process and its container."""
     machine = cluster.machines[node]
     for key in sorted(machine.processes):
@@ -42,7 +42,7 @@ def stop_component(cluster: "FaultsCluster", node: str, process: str, cause: int
     on_component_exited(cluster, node, process, cause)
 
 
-def on_component_exited(cluster: "FaultsCluster", node: str, process: str, cause: int = 0) -> None:
+def on_component_exited(cluster: FaultsCluster, node: str, process: str, cause: int = 0) -> None:
     """Take a control plane component out of service when its container exits. Ignore other containers."""
     machine = cluster.machines[node]
     is_component = machine.role == CONTROL_PLANE and process in PROCESSES
@@ -57,7 +57,7 @@ def on_component_exited(cluster: "FaultsCluster", node: str, process: str, cause
     cluster.reality_changed(cause)
 
 
-def on_component_started(cluster: "FaultsCluster", node: str, process: str) -> None:
+def on_component_started(cluster: FaultsCluster, node: str, process: str) -> None:
     """Put a stopped control plane component back in service when its container starts."""
     machine = cluster.machines[node]
     if process not in PROCESSES or process not in machine.stopped:
@@ -78,7 +78,7 @@ def on_component_started(cluster: "FaultsCluster", node: str, process: str) -> N
     cluster.reality_changed(cause)
 
 
-def on_booted(cluster: "FaultsCluster", node: str) -> None:
+def on_booted(cluster: FaultsCluster, node: str) -> None:
     """Start a booted machine's control plane processes, depending on how far it has joined."""
     machine = cluster.machines[node]
     if machine.role != CONTROL_PLANE:
@@ -101,7 +101,7 @@ def on_booted(cluster: "FaultsCluster", node: str) -> None:
     machine.stopped |= dict.fromkeys(unjoined_processes, cluster.now)
 
 
-def on_power_lost(cluster: "FaultsCluster", node: str) -> None:
+def on_power_lost(cluster: FaultsCluster, node: str) -> None:
     """Handle power loss on a control plane node."""
     if cluster.consensus.is_running(node):
         cluster.consensus.power_off(node, cluster.now)

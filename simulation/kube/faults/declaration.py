@@ -52,6 +52,6 @@ class FaultDeclaration(Record):
         """The verb and its aliases."""
         return self.usage.split()[0], *self.aliases
 
-    def for_verb(self, verb: str) -> "FaultDeclaration":
+    def for_verb(self, verb: str) -> FaultDeclaration:
         """Return the declaration with one of its verbs in the usage line."""
         return replace(self, usage=verb + self.usage.removeprefix(self.verbs[0]))

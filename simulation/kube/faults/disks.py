@@ -17,7 +17,7 @@ MIN_LEASE_WRITE_INTERVAL: Duration = 50
 """The shortest interval between lease writes. Writes that are closer together share an fsync."""
 
 
-def fill_disk(cluster: "FaultsCluster", name: str, percent: int) -> None:
+def fill_disk(cluster: FaultsCluster, name: str, percent: int) -> None:
     """Fill a percentage of a machine's disk with logs."""
     machine = cluster.machine(name)
     if not 0 <= percent <= 100:
@@ -29,7 +29,7 @@ def fill_disk(cluster: "FaultsCluster", name: str, percent: int) -> None:
     cluster.on_usage_increased(name)
 
 
-def slow_disk(cluster: "FaultsCluster", name: str, ms: Duration) -> None:
+def slow_disk(cluster: FaultsCluster, name: str, ms: Duration) -> None:
     """Make each fsync on a control plane node take `ms`. A value of 0 ends the fault."""
     machine = cluster.machine(name)
     instance = cluster.consensus.state.instances.get(name)
@@ -48,13 +48,13 @@ def slow_disk(cluster: "FaultsCluster", name: str, ms: Duration) -> None:
     _schedule_lease_write(cluster)
 
 
-def is_disk_slow(cluster: "FaultsCluster", name: str) -> bool:
+def is_disk_slow(cluster: FaultsCluster, name: str) -> bool:
     """Return whether a machine's disk slows down its etcd member."""
     instance = cluster.consensus.state.instances.get(name)
     return instance is not None and instance.fsync > 0
 
 
-def _schedule_lease_write(cluster: "FaultsCluster") -> None:
+def _schedule_lease_write(cluster: FaultsCluster) -> None:
     """Schedule the next lease write. Renewals are normally computed, but they add load to a slow disk."""
     instances = cluster.consensus.state.instances.values()
     if not any(instance.fsync for instance in instances):
@@ -71,7 +71,7 @@ def _schedule_lease_write(cluster: "FaultsCluster") -> None:
     cluster.timeline.at(due, "disk/lease", "", (due,), Phase.API)
 
 
-def on_lease_write_due(cluster: "FaultsCluster", event: Event) -> None:
+def on_lease_write_due(cluster: FaultsCluster, event: Event) -> None:
     """Write one lease renewal to etcd, and schedule the next."""
     if event.data == (cluster.consensus.state.lease_due,):
         cluster.consensus.write_lease(cluster.now)

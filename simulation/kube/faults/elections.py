@@ -9,7 +9,7 @@ if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
 
 
-def force_split_vote(cluster: "FaultsCluster") -> None:
+def force_split_vote(cluster: FaultsCluster) -> None:
     """Expire the election timers of all connected members simultaneously."""
     consensus = cluster.consensus
     reachable = {

@@ -35,7 +35,7 @@ class DegradedRates(Record):
     """The combined rate of slow and failed requests."""
     failing: int = 0
 
-    def excess_over(self, baseline: "DegradedRates") -> "DegradedRates":
+    def excess_over(self, baseline: DegradedRates) -> DegradedRates:
         """Return the excess over a baseline."""
         failing = max(0, self.failing - baseline.failing)
         return DegradedRates(max(failing, self.total - baseline.total), failing)

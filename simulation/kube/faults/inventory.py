@@ -32,28 +32,28 @@ def addresses_of_worker(number: int) -> tuple[str, str]:
     return address, pod_cidr
 
 
-def connect_machine(cluster: "FaultsCluster", machine: Machine) -> None:
+def connect_machine(cluster: FaultsCluster, machine: Machine) -> None:
     """Connect a machine to the lab, with nothing running on it yet."""
     cluster.machines[machine.name] = machine
     cluster.removed.pop(machine.name, None)
     cluster.machines_changed()
 
 
-def add_machine(cluster: "FaultsCluster", machine: Machine) -> None:
+def add_machine(cluster: FaultsCluster, machine: Machine) -> None:
     """Connect a machine, and give it a kubelet and a watch."""
     connect_machine(cluster, machine)
     cluster.kubelets.add(cluster, machine.name)
     cluster.watches.add(cluster, machine.name, machine.name)
 
 
-def choose_zone(cluster: "FaultsCluster", peers: list[str], number: int) -> str:
+def choose_zone(cluster: FaultsCluster, peers: list[str], number: int) -> str:
     """Pick a new machine's zone round-robin from its peers' zones, skipping zones without power."""
     zones = sorted({cluster.machines[name].zone for name in peers})
     zones = [each for each in zones if each not in cluster.zones_off] or zones
     return zones[(number - 1) % len(zones)]
 
 
-def new_worker(cluster: "FaultsCluster") -> Machine:
+def new_worker(cluster: FaultsCluster) -> Machine:
     """Create a worker that is connected but powered off."""
     # If no worker is left to copy, copy a control plane node.
     peers = cluster.workers() or cluster.control_plane()
@@ -77,7 +77,7 @@ def new_worker(cluster: "FaultsCluster") -> Machine:
     return machine
 
 
-def forget_machine(cluster: "FaultsCluster", name: str) -> None:
+def forget_machine(cluster: FaultsCluster, name: str) -> None:
     """Remove a machine from the lab and delete its Node object, as an administrator would."""
     cluster.watches.remove(name)
     cluster.kubelets.remove(name)

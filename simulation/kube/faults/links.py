@@ -23,7 +23,7 @@ Directions = list[tuple[str, str]]
 """Link directions, as (source, destination) pairs."""
 
 
-def cut_link(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None:
+def cut_link(cluster: FaultsCluster, a: str, b: str, one_way: bool = False) -> None:
     """Cut one link or all links to a machine. Packets in flight are lost."""
     pairs = _directions(cluster, a, b, one_way)
     if all(cluster.links.get_direction(*pair).cut for pair in pairs):
@@ -31,7 +31,7 @@ def cut_link(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) ->
     _apply_fault(cluster, pairs, "cut", True, _fault_reason(a, b, one_way, "cut"))
 
 
-def partition(cluster: "FaultsCluster", a: str, b: str) -> None:
+def partition(cluster: FaultsCluster, a: str, b: str) -> None:
     """Cut every link between two comma-separated groups of machines, as one fault."""
     pairs, params = _directions_between(cluster, a, b)
     if all(cluster.links.get_direction(*pair).cut for pair in pairs):
@@ -39,7 +39,7 @@ def partition(cluster: "FaultsCluster", a: str, b: str) -> None:
     _apply_fault(cluster, pairs, "cut", True, ("partitioned", params))
 
 
-def reconnect(cluster: "FaultsCluster", a: str, b: str) -> None:
+def reconnect(cluster: FaultsCluster, a: str, b: str) -> None:
     """Repair every link between two comma-separated groups of machines, as one repair."""
     pairs, params = _directions_between(cluster, a, b)
     if not any(cluster.links.get_direction(*pair).cut for pair in pairs):
@@ -48,7 +48,7 @@ def reconnect(cluster: "FaultsCluster", a: str, b: str) -> None:
 
 
 def _directions_between(
-    cluster: "FaultsCluster", a: str, b: str
+    cluster: FaultsCluster, a: str, b: str
 ) -> tuple[Directions, dict[str, str | int]]:
     """Return the link directions between two groups, and the group names as message parameters."""
     group_a, group_b = _parse_group(a), _parse_group(b)
@@ -70,9 +70,7 @@ def _parse_group(group: str) -> list[str]:
     return [name for name in dict.fromkeys(group.split(",")) if name] or [group]
 
 
-def delay_link(
-    cluster: "FaultsCluster", a: str, b: str, ms: Duration, one_way: bool = False
-) -> None:
+def delay_link(cluster: FaultsCluster, a: str, b: str, ms: Duration, one_way: bool = False) -> None:
     """Add latency to a link."""
     if not 0 < ms <= LINK_DELAY_MAX:
         raise Refused("delay-out-of-range", limit=LINK_DELAY_MAX)
@@ -83,7 +81,7 @@ def delay_link(
 
 
 def set_packet_loss(
-    cluster: "FaultsCluster", a: str, b: str, percent: int, one_way: bool = False
+    cluster: FaultsCluster, a: str, b: str, percent: int, one_way: bool = False
 ) -> None:
     """Drop a percentage of the packets on a link."""
     if not 0 < percent <= 100:
@@ -96,7 +94,7 @@ def set_packet_loss(
     )
 
 
-def hold_link(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None:
+def hold_link(cluster: FaultsCluster, a: str, b: str, one_way: bool = False) -> None:
     """Queue all packets on a link until it is released."""
     pairs = _uncut_directions(cluster, a, b, one_way)
     if all(cluster.links.get_direction(*pair).held for pair in pairs):
@@ -104,7 +102,7 @@ def hold_link(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -
     _apply_fault(cluster, pairs, "held", True, _fault_reason(a, b, one_way, "held"))
 
 
-def release_link(cluster: "FaultsCluster", a: str, b: str) -> None:
+def release_link(cluster: FaultsCluster, a: str, b: str) -> None:
     """Deliver the packets that a held link has queued."""
     pairs = [
         pair
@@ -116,7 +114,7 @@ def release_link(cluster: "FaultsCluster", a: str, b: str) -> None:
     _apply_fault(cluster, pairs, "held", False, _fault_reason(a, b, False, "released"))
 
 
-def heal(cluster: "FaultsCluster", a: str, b: str) -> None:
+def heal(cluster: FaultsCluster, a: str, b: str) -> None:
     """Repair a link. Given only one end, clear all network and disk faults of that machine."""
     if not b and disks.is_disk_slow(cluster, a):
         disks.slow_disk(cluster, a, 0)
@@ -136,7 +134,7 @@ def heal(cluster: "FaultsCluster", a: str, b: str) -> None:
     cluster.cables_changed(cause)
 
 
-def _directions(cluster: "FaultsCluster", a: str, b: str, one_way: bool) -> Directions:
+def _directions(cluster: FaultsCluster, a: str, b: str, one_way: bool) -> Directions:
     """Return the link directions that a fault applies to. Raise Refused if the ends aren't a valid link."""
     b = b or ANY_ENDPOINT
     for endpoint in (a, b):
@@ -149,7 +147,7 @@ def _directions(cluster: "FaultsCluster", a: str, b: str, one_way: bool) -> Dire
     return [(a, b)] if one_way else [(a, b), (b, a)]
 
 
-def _uncut_directions(cluster: "FaultsCluster", a: str, b: str, one_way: bool) -> Directions:
+def _uncut_directions(cluster: FaultsCluster, a: str, b: str, one_way: bool) -> Directions:
     pairs = [
         pair
         for pair in _directions(cluster, a, b, one_way)
@@ -181,7 +179,7 @@ def _refusal(key: str, a: str, b: str, one_way: bool = False, **params: int) -> 
 
 
 def _apply_fault(
-    cluster: "FaultsCluster",
+    cluster: FaultsCluster,
     pairs: Directions,
     field: str,
     value: int,

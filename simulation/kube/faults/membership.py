@@ -65,7 +65,7 @@ class Members:
 
     # --- Commands
 
-    def add(self, cluster: "FaultsCluster") -> None:
+    def add(self, cluster: FaultsCluster) -> None:
         """Create a control plane node, which boots and then joins."""
         count = len(cluster.control_plane())
         if count >= MEMBERS_MAX:
@@ -84,7 +84,7 @@ class Members:
         cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
         self._begin(cluster, MembershipChange(machine.name, JOINING, cluster.now, cause))
 
-    def remove(self, cluster: "FaultsCluster", name: str) -> None:
+    def remove(self, cluster: FaultsCluster, name: str) -> None:
         """Start removing a control plane node: its etcd member, then its machine and its Node."""
         machine = cluster.machine(name)
         if machine.role != CONTROL_PLANE:
@@ -103,13 +103,13 @@ class Members:
         cause = cluster.fault("member-leaves", f"Machine/{name}", node=name)
         self._begin(cluster, MembershipChange(name, LEAVING, cluster.now, cause))
 
-    def _check_can_change(self, cluster: "FaultsCluster") -> None:
+    def _check_can_change(self, cluster: FaultsCluster) -> None:
         if self.state.change is not None:
             raise Refused("members-changing", node=self.state.change.node)
         if not cluster.has_quorum():
             raise Refused("members-without-quorum")
 
-    def _create_machine(self, cluster: "FaultsCluster") -> Machine:
+    def _create_machine(self, cluster: FaultsCluster) -> Machine:
         names = cluster.control_plane()
         numbers = [int(name.rpartition("-")[2]) for name in names]
         self.state.highest_number = number = max(self.state.highest_number, *numbers) + 1
@@ -136,11 +136,11 @@ class Members:
 
     # --- Stages
 
-    def _begin(self, cluster: "FaultsCluster", change: MembershipChange) -> None:
+    def _begin(self, cluster: FaultsCluster, change: MembershipChange) -> None:
         self.state.change = change
         self._schedule_poll(cluster)
 
-    def _schedule_poll(self, cluster: "FaultsCluster") -> None:
+    def _schedule_poll(self, cluster: FaultsCluster) -> None:
         change = self.state.change
         if change is not None:
             data = (change.since,)
@@ -148,7 +148,7 @@ class Members:
                 cluster.now + POLL_INTERVAL, "membership/look", change.node, data, Phase.API
             )
 
-    def poll(self, cluster: "FaultsCluster", event: Event) -> None:
+    def poll(self, cluster: FaultsCluster, event: Event) -> None:
         """Advance the current change by one step if it can, and schedule the next poll."""
         change = self.state.change
         if change is None or event.data != (change.since,) or event.subject != change.node:
@@ -156,7 +156,7 @@ class Members:
         STAGES[change.stage](self, cluster, change)
         self._schedule_poll(cluster)
 
-    def _add_learner(self, cluster: "FaultsCluster", change: MembershipChange) -> None:
+    def _add_learner(self, cluster: FaultsCluster, change: MembershipChange) -> None:
         machine = cluster.machines[change.node]
         if not machine.is_on or cluster.store.get(Node, change.node) is None:
             return
@@ -176,7 +176,7 @@ class Members:
         self._start_pods(cluster, change.node, ("etcd",), change.cause)
         change.stage = LEARNING
 
-    def _promote_learner(self, cluster: "FaultsCluster", change: MembershipChange) -> None:
+    def _promote_learner(self, cluster: FaultsCluster, change: MembershipChange) -> None:
         membership = cluster.consensus.membership()
         if change.node in membership.voters and not membership.outgoing:
             cluster.add_to_ledger(
@@ -189,12 +189,12 @@ class Members:
             voters = tuple(sorted((*membership.voters, change.node)))
             cluster.consensus.change_members(Membership(voters, (), learners), cluster.now)
 
-    def _wait_for_api_server(self, cluster: "FaultsCluster", change: MembershipChange) -> None:
+    def _wait_for_api_server(self, cluster: FaultsCluster, change: MembershipChange) -> None:
         if cluster.api.state.servers[change.node].alive or not cluster.machines[change.node].is_on:
             self.state.change = None
             cluster.reality_changed(change.cause)
 
-    def _leave(self, cluster: "FaultsCluster", change: MembershipChange) -> None:
+    def _leave(self, cluster: FaultsCluster, change: MembershipChange) -> None:
         """Take the next step in removing a member: hand over its leadership, drop its vote, or delete its machine."""
         membership, consensus = cluster.consensus.membership(), cluster.consensus
         if change.node not in membership.all_members():
@@ -219,7 +219,7 @@ class Members:
             consensus.change_members(Membership(voters, (), membership.learners), cluster.now)
 
     def _start_pods(
-        self, cluster: "FaultsCluster", node: str, names: tuple[str, ...], cause: int
+        self, cluster: FaultsCluster, node: str, names: tuple[str, ...], cause: int
     ) -> None:
         """Create the mirror pods for a node's new static pods, which its kubelet then runs."""
         reason = Reason("kubelet-mirrors", {"pod": names[0], "node": node})
@@ -242,12 +242,12 @@ STAGES = {
 }
 
 
-def _count_reachable(cluster: "FaultsCluster", names: "tuple[str, ...] | list[str]") -> int:
+def _count_reachable(cluster: FaultsCluster, names: tuple[str, ...] | list[str]) -> int:
     leader = cluster.consensus.leader()
     return sum(each in names for each in cluster.consensus.reachable_members(leader))
 
 
-def _raft_config(cluster: "FaultsCluster") -> RaftConfig:
+def _raft_config(cluster: FaultsCluster) -> RaftConfig:
     return next(iter(cluster.consensus.state.instances.values())).member.rules
 
 

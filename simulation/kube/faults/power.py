@@ -24,7 +24,7 @@ POOL_PREFIX = "pool/"
 """Prefixes that select a group of machines, as in `power-off zone/a` and `power-off pool/spot`."""
 
 
-def power_off(cluster: "FaultsCluster", name: str) -> None:
+def power_off(cluster: FaultsCluster, name: str) -> None:
     """Cut the power of a machine, a zone or a pool. Processes stop without notifying the cluster."""
     if name.startswith((ZONE_PREFIX, POOL_PREFIX)):
         _power_off_group(cluster, name)
@@ -35,7 +35,7 @@ def power_off(cluster: "FaultsCluster", name: str) -> None:
     lose_power(cluster, name)
 
 
-def _find_group(cluster: "FaultsCluster", group: str) -> tuple[str, str, list[hardware.Machine]]:
+def _find_group(cluster: FaultsCluster, group: str) -> tuple[str, str, list[hardware.Machine]]:
     """Return the kind, name and machines of a zone or pool. Raise Refused if it doesn't exist.
 
     As in a cloud, a node label decides which pool a machine is in.
@@ -51,17 +51,17 @@ def _find_group(cluster: "FaultsCluster", group: str) -> tuple[str, str, list[ha
     return kind, name, machines
 
 
-def _is_zone_off(cluster: "FaultsCluster", kind: str, name: str) -> bool:
+def _is_zone_off(cluster: FaultsCluster, kind: str, name: str) -> bool:
     """Return whether a group is a zone without power. The node autoscaler may have removed all its machines."""
     return kind == "zone" and name in cluster.zones_off
 
 
-def _pool_of(cluster: "FaultsCluster", machine: hardware.Machine) -> str:
+def _pool_of(cluster: FaultsCluster, machine: hardware.Machine) -> str:
     node = cluster.store.get(Node, machine.name)
     return node.metadata.labels.get(POOL_LABEL, "") if node is not None else ""
 
 
-def _power_off_group(cluster: "FaultsCluster", group: str) -> None:
+def _power_off_group(cluster: FaultsCluster, group: str) -> None:
     kind, name, machines = _find_group(cluster, group)
     running = [each for each in machines if each.power != hardware.OFF]
     if not running:
@@ -74,7 +74,7 @@ def _power_off_group(cluster: "FaultsCluster", group: str) -> None:
     cluster.reality_changed(cause)
 
 
-def _power_on_group(cluster: "FaultsCluster", group: str) -> None:
+def _power_on_group(cluster: FaultsCluster, group: str) -> None:
     kind, name, machines = _find_group(cluster, group)
     powered_off = [each for each in machines if each.power == hardware.OFF]
     if _is_zone_off(cluster, kind, name):
@@ -86,7 +86,7 @@ def _power_on_group(cluster: "FaultsCluster", group: str) -> None:
         _boot(cluster, machine)
 
 
-def lose_power(cluster: "FaultsCluster", name: str, reason: str = "machine-off") -> None:
+def lose_power(cluster: FaultsCluster, name: str, reason: str = "machine-off") -> None:
     """Cut a machine's power, which stops everything on it immediately. The reason appears in the story."""
     # The Node and its pods stay as they are in the API. A dead machine can't report anything, so the cluster
     # only finds out when the node's lease expires.
@@ -94,13 +94,13 @@ def lose_power(cluster: "FaultsCluster", name: str, reason: str = "machine-off")
     cut_power(cluster, name, cause)
 
 
-def cut_power(cluster: "FaultsCluster", name: str, cause: int) -> None:
+def cut_power(cluster: FaultsCluster, name: str, cause: int) -> None:
     """Cut a machine's power for a reason that is already in the ledger."""
     _halt(cluster, cluster.machines[name])
     cluster.reality_changed(cause)
 
 
-def _halt(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
+def _halt(cluster: FaultsCluster, machine: hardware.Machine) -> None:
     """Stop everything on a machine. The caller calls `reality_changed` once for all affected machines."""
     name = machine.name
     cluster.marks.add(name)
@@ -112,7 +112,7 @@ def _halt(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
         control_plane.on_power_lost(cluster, name)
 
 
-def shut_down(cluster: "FaultsCluster", name: str) -> None:
+def shut_down(cluster: FaultsCluster, name: str) -> None:
     """Shut a machine down. Its kubelet stops the pods first if graceful shutdown is enabled."""
     machine = cluster.machine(name)
     if machine.power == hardware.OFF:
@@ -122,7 +122,7 @@ def shut_down(cluster: "FaultsCluster", name: str) -> None:
         lose_power(cluster, name)
 
 
-def _start_graceful_shutdown(cluster: "FaultsCluster", name: str, reboots: bool) -> bool:
+def _start_graceful_shutdown(cluster: FaultsCluster, name: str, reboots: bool) -> bool:
     """Have a node's kubelet stop its pods. Return False if it can't, or isn't configured to."""
     kubelet = cluster.kubelets.state.kubelets.get(name)
     if kubelet is None:
@@ -139,7 +139,7 @@ def _start_graceful_shutdown(cluster: "FaultsCluster", name: str, reboots: bool)
     return True
 
 
-def finish_shutdown(cluster: "FaultsCluster", name: str) -> None:
+def finish_shutdown(cluster: FaultsCluster, name: str) -> None:
     """Power off or reboot a node whose kubelet has stopped its pods."""
     if cluster.kubelets.get(name).reboots:
         _power_cycle(cluster, name)
@@ -147,7 +147,7 @@ def finish_shutdown(cluster: "FaultsCluster", name: str) -> None:
         lose_power(cluster, name)
 
 
-def power_on(cluster: "FaultsCluster", name: str) -> None:
+def power_on(cluster: FaultsCluster, name: str) -> None:
     """Power on a machine, a zone or a pool. Each machine's services start once it has booted."""
     if name.startswith((ZONE_PREFIX, POOL_PREFIX)):
         _power_on_group(cluster, name)
@@ -161,7 +161,7 @@ def power_on(cluster: "FaultsCluster", name: str) -> None:
     _boot(cluster, machine)
 
 
-def reboot(cluster: "FaultsCluster", name: str) -> None:
+def reboot(cluster: FaultsCluster, name: str) -> None:
     """Shut a running machine down, and boot it again."""
     machine = cluster.machine(name)
     if machine.power == hardware.OFF:
@@ -172,12 +172,12 @@ def reboot(cluster: "FaultsCluster", name: str) -> None:
         _power_cycle(cluster, name)
 
 
-def _power_cycle(cluster: "FaultsCluster", name: str) -> None:
+def _power_cycle(cluster: FaultsCluster, name: str) -> None:
     lose_power(cluster, name, "machine-rebooting")
     _boot(cluster, cluster.machines[name])
 
 
-def _boot(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
+def _boot(cluster: FaultsCluster, machine: hardware.Machine) -> None:
     cluster.marks.add(machine.name)
     if machine.zone in cluster.zones_off:
         # Powering on any of a zone's machines ends the zone's outage.
@@ -189,7 +189,7 @@ def _boot(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
     cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 
 
-def on_boot_finished(cluster: "FaultsCluster", event: Event) -> None:
+def on_boot_finished(cluster: FaultsCluster, event: Event) -> None:
     """Start the services of a machine that has finished booting."""
     machine = cluster.machines.get(event.subject)
     if machine is None or machine.power != hardware.BOOTING or event.data != (machine.boots,):

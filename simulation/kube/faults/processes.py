@@ -30,7 +30,7 @@ KUBELET_RESTART_DELAY: Duration = 10 * SECOND
 """RestartSec in kubelet.service."""
 
 
-def leak_memory(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
+def leak_memory(cluster: FaultsCluster, pod_key: str, memory: int) -> None:
     """Increase a pod's memory use to simulate a leak."""
     pod = cluster.store.get(Pod, pod_key)
     if pod is None:
@@ -47,7 +47,7 @@ def leak_memory(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
 
 
 def kill_container(
-    cluster: "FaultsCluster", pod_key: str, container: str, code: int = SIGKILL_EXIT_CODE
+    cluster: FaultsCluster, pod_key: str, container: str, code: int = SIGKILL_EXIT_CODE
 ) -> None:
     """Kill a container's process; the kubelet sees it and restarts the container."""
     pod = cluster.store.get(Pod, pod_key)
@@ -67,7 +67,7 @@ def kill_container(
     cluster.traffic_changed(cause)
 
 
-def kill_process(cluster: "FaultsCluster", name: str, process: str) -> None:
+def kill_process(cluster: FaultsCluster, name: str, process: str) -> None:
     """Kill a system service on a machine. Whatever it managed keeps running."""
     machine = _require_machine(cluster, name, process)
     if process in control_plane.PROCESSES:
@@ -90,7 +90,7 @@ def kill_process(cluster: "FaultsCluster", name: str, process: str) -> None:
     cluster.reality_changed(cause)
 
 
-def start_process(cluster: "FaultsCluster", name: str, process: str) -> None:
+def start_process(cluster: FaultsCluster, name: str, process: str) -> None:
     """Restart a service that was killed."""
     machine = _require_machine(cluster, name, process)
     if process not in machine.stopped:
@@ -108,7 +108,7 @@ def start_process(cluster: "FaultsCluster", name: str, process: str) -> None:
     cluster.reality_changed(cause)
 
 
-def fail_on_bad_config(cluster: "FaultsCluster", machine: Machine, causes: tuple[int, ...]) -> bool:
+def fail_on_bad_config(cluster: FaultsCluster, machine: Machine, causes: tuple[int, ...]) -> bool:
     """Fail a kubelet's startup if its configuration is invalid. Return whether it failed."""
     state = cluster.kubelets.state.kubelets.get(machine.name)
     if state is None:
@@ -122,7 +122,7 @@ def fail_on_bad_config(cluster: "FaultsCluster", machine: Machine, causes: tuple
     return bool(state.start_error)
 
 
-def write_kubelet_config(cluster: "FaultsCluster", name: str, text: str | None) -> None:
+def write_kubelet_config(cluster: FaultsCluster, name: str, text: str | None) -> None:
     """Write or remove a kubelet's configuration file, which takes effect when the kubelet next starts."""
     state = cluster.kubelets.get(name)
     state.config = text
@@ -133,13 +133,13 @@ def write_kubelet_config(cluster: "FaultsCluster", name: str, text: str | None) 
         cluster.timeline.at(due, "machine/kubelet-retry", name)
 
 
-def _retry_kubelet(cluster: "FaultsCluster", event: Event) -> None:
+def _retry_kubelet(cluster: FaultsCluster, event: Event) -> None:
     state = cluster.kubelets.state.kubelets.get(event.subject)
     if state is not None and state.start_error and state.start_error != find_config_error(state):
         start_process(cluster, event.subject, KUBELET)
 
 
-def _require_machine(cluster: "FaultsCluster", name: str, process: str) -> Machine:
+def _require_machine(cluster: FaultsCluster, name: str, process: str) -> Machine:
     machine = cluster.machine(name)
     is_control_plane = machine.role == CONTROL_PLANE
     if process not in (*SERVICES, *(control_plane.PROCESSES if is_control_plane else ())):
@@ -149,7 +149,7 @@ def _require_machine(cluster: "FaultsCluster", name: str, process: str) -> Machi
     return machine
 
 
-def _kill_proxy(cluster: "FaultsCluster", machine: Machine, cause: int) -> None:
+def _kill_proxy(cluster: FaultsCluster, machine: Machine, cause: int) -> None:
     """Kill kube-proxy. Its iptables rules stay in place until the kubelet restarts it."""
     solver.freeze_proxy_cache(cluster, machine.name)
     for key in sorted(machine.processes):
@@ -158,19 +158,19 @@ def _kill_proxy(cluster: "FaultsCluster", machine: Machine, cause: int) -> None:
             kubelet.kill_container_process(cluster, machine.name, process.owner, KUBE_PROXY, cause)
 
 
-def _unfreeze_proxy(cluster: "FaultsCluster", name: str) -> None:
+def _unfreeze_proxy(cluster: FaultsCluster, name: str) -> None:
     if cluster.watches.is_connected(name):
         solver.unfreeze_proxy_cache(cluster, name)
 
 
-def on_watch_connected(cluster: "FaultsCluster", name: str) -> None:
+def on_watch_connected(cluster: FaultsCluster, name: str) -> None:
     """Resume updates for a machine whose watch has reconnected, including its kube-proxy if that is running."""
     processes = cluster.machines[name].processes.values()
     if any(each.container == KUBE_PROXY for each in processes):
         solver.unfreeze_proxy_cache(cluster, name)
 
 
-def on_container_started(cluster: "FaultsCluster", name: str, container: str) -> None:
+def on_container_started(cluster: FaultsCluster, name: str, container: str) -> None:
     """Resume syncing a machine's proxy rules if the started container is kube-proxy."""
     if container != KUBE_PROXY:
         return
@@ -181,7 +181,7 @@ def on_container_started(cluster: "FaultsCluster", name: str, container: str) ->
     _unfreeze_proxy(cluster, name)
 
 
-def on_container_exited(cluster: "FaultsCluster", name: str, container: str) -> None:
+def on_container_exited(cluster: FaultsCluster, name: str, container: str) -> None:
     """Freeze a machine's proxy rules if it no longer has a running kube-proxy."""
     if container == KUBE_PROXY and name not in cluster.traffic.state.frozen:
         solver.freeze_proxy_cache(cluster, name)

@@ -31,7 +31,7 @@ def journal_directory(machine: Machine) -> str:
     return f"{JOURNAL_ROOT}/{machine_id(machine)}"
 
 
-def list_logs(cluster: "FaultsCluster", machine: Machine) -> dict[str, str]:
+def list_logs(cluster: FaultsCluster, machine: Machine) -> dict[str, str]:
     """Return the log files by path. The journals and the syslog each take half of the space."""
     if not machine.filler_bytes:
         return {}
@@ -50,7 +50,7 @@ def list_logs(cluster: "FaultsCluster", machine: Machine) -> dict[str, str]:
     return files
 
 
-def store_logs(cluster: "FaultsCluster", machine: Machine) -> None:
+def store_logs(cluster: FaultsCluster, machine: Machine) -> None:
     """Turn the logs into ordinary files. Call this before changing any of a node's files."""
     if machine.filler_bytes:
         logs = list_logs(cluster, machine)

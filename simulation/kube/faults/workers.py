@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
 
 
-def add_worker(cluster: "FaultsCluster") -> None:
+def add_worker(cluster: FaultsCluster) -> None:
     """Add a worker, which boots and then registers its Node."""
     workers = [each for each in cluster.machines.values() if each.role == WORKER]
     if len(workers) >= WORKERS_MAX:
@@ -23,7 +23,7 @@ def add_worker(cluster: "FaultsCluster") -> None:
     _boot(cluster, machine, cluster.settings.boot_duration)
 
 
-def provision_worker(cluster: "FaultsCluster", template: Machine) -> None:
+def provision_worker(cluster: FaultsCluster, template: Machine) -> None:
     """Create a worker like the template, as a cloud provider does for the node autoscaler."""
     machine = inventory.new_worker(cluster)
     machine.zone, machine.cpu, machine.memory = template.zone, template.cpu, template.memory
@@ -32,7 +32,7 @@ def provision_worker(cluster: "FaultsCluster", template: Machine) -> None:
     _boot(cluster, machine, cluster.settings.node_provision_duration)
 
 
-def terminate_worker(cluster: "FaultsCluster", name: str, cause: int) -> None:
+def terminate_worker(cluster: FaultsCluster, name: str, cause: int) -> None:
     """Delete a worker and its Node, as a cloud provider does for the node autoscaler."""
     cluster.last_fault = cause
     power.cut_power(cluster, name, cause)
@@ -40,14 +40,14 @@ def terminate_worker(cluster: "FaultsCluster", name: str, cause: int) -> None:
     inventory.forget_machine(cluster, name)
 
 
-def _boot(cluster: "FaultsCluster", machine: Machine, duration: Duration) -> None:
+def _boot(cluster: FaultsCluster, machine: Machine, duration: Duration) -> None:
     if machine.zone in cluster.zones_off:
         return
     due = switch_on(machine, cluster.now, duration, cluster.dice)
     cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 
 
-def remove_worker(cluster: "FaultsCluster", name: str) -> None:
+def remove_worker(cluster: FaultsCluster, name: str) -> None:
     """Remove a worker permanently: power it off and delete its Node object."""
     machine = cluster.machine(name)
     if machine.role != WORKER:

@@ -5,15 +5,13 @@ because that package has the code for a container's file system and for programs
 """
 
 from collections.abc import Iterable
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from simulation.containers.scripts.host import Invocation
 from simulation.kube.objects.pod import Pod
 from simulation.shell.host import CommandResult
 from simulation.shell.output import Output
 from simulation.shell.streams import Input
-
-WorldT = TypeVar("WorldT", contravariant=True)
 
 
 class ContainerAccess(Protocol):
@@ -35,7 +33,7 @@ class ContainerAccess(Protocol):
         """Run a program."""
 
 
-class CommandRunner(Protocol[WorldT]):
+class CommandRunner[WorldT](Protocol):
     """Gives access to containers. It takes the world as a parameter to avoid a reference cycle."""
 
     def enter_container(

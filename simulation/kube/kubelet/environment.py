@@ -42,7 +42,7 @@ def decode_secret_value(text: str) -> str:
     """Decode a Secret's base64 value. Invalid base64 gives an empty string."""
     try:
         return base64.b64decode(text).decode(errors="replace")
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         return ""
 
 

@@ -196,7 +196,12 @@ def _add_program_output(
     elif container.result is not None:
         texts = container.result.text.splitlines()
         scheduled_lines = tuple(
-            map(ScheduledLogLine, container.result.line_delays or [0] * len(texts), texts)
+            map(
+                ScheduledLogLine,
+                container.result.line_delays or [0] * len(texts),
+                texts,
+                strict=False,
+            )
         )
     elif _is_shop_v1(cluster, spec.image) and not (
         behavior.script or (scheduled_lines and profile.is_built)

@@ -374,7 +374,7 @@ class KubeletState(State):
     """Whether the Node has existed since the kubelet started. A kubelet registers only once."""
     manifests: dict[str, Pod | None] | UnsetType = UNSET
     """Static pod manifests that were changed, by pod key. None marks a removed manifest."""
-    config: str | None | UnsetType = UNSET
+    config: str | UnsetType | None = UNSET
     """The content of the configuration file if it was changed, or None if it was deleted."""
     start_error: str | UnsetType = UNSET
     """The error that the kubelet exits with, while systemd keeps restarting it."""

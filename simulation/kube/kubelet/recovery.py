@@ -42,10 +42,13 @@ def resume_containers(cluster: KubeletCluster, kubelet: KubeletState, run: PodRu
         elif container.stage in STARTUP_STAGES:
             container.attempt += 1
             container.stage = "waiting"
-        elif container.stage in ("exited", "crash-backoff") and container.current_exit is not None:
-            if should_restart_container(run, container, container.current_exit.exit_code):
-                container.attempt += 1
-                schedule_restart(cluster, kubelet, run, container, container.current_exit.finished)
+        elif (
+            container.stage in ("exited", "crash-backoff")
+            and container.current_exit is not None
+            and should_restart_container(run, container, container.current_exit.exit_code)
+        ):
+            container.attempt += 1
+            schedule_restart(cluster, kubelet, run, container, container.current_exit.finished)
     start_next_containers(cluster, kubelet, run)
     sync_pod_status(cluster, kubelet, run)
 

@@ -4,16 +4,12 @@ After a zone outage, hundreds of proxies hold the same thousands of endpoints. T
 and this encoding stores it only once.
 """
 
-from typing import TypeVar
-
 import msgspec
 
 from simulation.kernel.records import Record, State
 from simulation.kube.network.ingress.tables import IngressTables
 from simulation.kube.network.services import ServiceInfo, ServiceMap
 from simulation.kube.network.state import FrozenProxyCache
-
-T = TypeVar("T")
 
 
 class PackedProxyCache(Record):
@@ -60,7 +56,7 @@ def unpack_proxy_caches(packed: PackedProxyCaches) -> dict[str, FrozenProxyCache
     }
 
 
-def _intern(value: T, values: list[T]) -> int:
+def _intern[T](value: T, values: list[T]) -> int:
     """Return the index of a value, appending it if it's new. Compares by identity, which is faster."""
     for index, other in enumerate(values):
         if other is value:

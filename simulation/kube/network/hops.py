@@ -94,7 +94,7 @@ class Trace(Record):
     """The source address that the pod sees."""
     changes: Changes = Changes()
     """The side effects in the pod that responded. `responses.apply_side_effects` applies them."""
-    calls: "tuple[TracedCall, ...]" = ()
+    calls: tuple[TracedCall, ...] = ()
     """The calls that the pod made while it handled the request."""
     is_dns_down: bool = False
     logs: tuple[ComponentLog, ...] = ()

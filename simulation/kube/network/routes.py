@@ -33,7 +33,7 @@ INGRESS_NAMESPACE = "ingress-nginx"
 class RoutedCluster(CoreCluster, Protocol):
     """A cluster that has user traffic."""
 
-    traffic: "Traffic"
+    traffic: Traffic
 
 
 def balancer_address(cluster: RoutedCluster, route: str) -> tuple[str, int] | None:

@@ -181,7 +181,7 @@ def _rewrite_regex(name: str, old: str, new: str) -> str:
     """Rewrite a name with a regular expression, which is matched against the name with its trailing dot."""
     try:
         groups = search(old, f"{name}.").groups
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         return name
     if groups is None:
         return name

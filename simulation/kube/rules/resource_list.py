@@ -6,14 +6,13 @@ directly.
 
 from collections.abc import Iterable
 from decimal import Decimal
-from typing import Any, TypeVar
+from typing import Any
 
 from simulation.formats import quantities
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Pod, PodSpec
 
 ResourceAmounts = dict[str, Decimal]
-Amount = TypeVar("Amount", int, Decimal)
 """The scheduler counts in integers: millicores and bytes."""
 IN_BYTES = ("memory", "storage")
 MILLI = 1000
@@ -53,13 +52,13 @@ def sum_amounts(lists: Iterable[ResourceAmounts]) -> ResourceAmounts:
     return total
 
 
-def add_amounts(total: dict[str, Amount], more: dict[str, Amount]) -> None:
+def add_amounts[Amount: (int, Decimal)](total: dict[str, Amount], more: dict[str, Amount]) -> None:
     """Add a resource list to a total, in place."""
     for name, amount in more.items():
         total[name] = total.get(name, 0) + amount
 
 
-def peak_amounts(
+def peak_amounts[Amount: (int, Decimal)](
     containers: Iterable[dict[str, Amount]],
     init_containers: Iterable[tuple[dict[str, Amount], bool]],
 ) -> dict[str, Amount]:

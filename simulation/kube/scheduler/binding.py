@@ -27,9 +27,7 @@ def other_scheduler(pod: Pod) -> str:
     return "" if name == SCHEDULER_NAME else name
 
 
-def record_event(
-    cluster: "SchedulerCluster", pod: Pod, kind: str, reason: str, message: str
-) -> None:
+def record_event(cluster: SchedulerCluster, pod: Pod, kind: str, reason: str, message: str) -> None:
     """Record a scheduler event for a pod."""
     cluster.events.add(cluster.now, SCHEDULER_NAME, "", pod, kind, reason, message)
 
@@ -54,7 +52,7 @@ def build_binding(pod: Pod, node: str, queued_pod: QueuedPodInfo, now: Instant) 
 
 
 def handle_scheduling_failure(
-    cluster: "SchedulerCluster",
+    cluster: SchedulerCluster,
     queue: SchedulingQueue,
     pod: Pod,
     queued_pod: QueuedPodInfo,
@@ -99,7 +97,7 @@ def handle_scheduling_failure(
 
 
 def _clear_lower_nominations(
-    cluster: "SchedulerCluster", queue: SchedulingQueue, queued_pod: QueuedPodInfo
+    cluster: SchedulerCluster, queue: SchedulingQueue, queued_pod: QueuedPodInfo
 ) -> list[Write]:
     """Clear the nominations of lower-priority pods on the node that this pod was nominated for."""
     view, writes = cluster.watches.view(cluster, PROCESS), []
@@ -124,7 +122,7 @@ def _clear_lower_nominations(
 
 
 def _evict_victims(
-    cluster: "SchedulerCluster", pod: Pod, queued_pod: QueuedPodInfo, victims: tuple[str, ...]
+    cluster: SchedulerCluster, pod: Pod, queued_pod: QueuedPodInfo, victims: tuple[str, ...]
 ) -> list[Write]:
     view = cluster.watches.view(cluster, PROCESS)
     writes = []

@@ -82,7 +82,7 @@ class SchedulerCache:
         """The generation of each node's last change, oldest first."""
 
     @classmethod
-    def rebuild(cls, view: View, assumed: dict[str, str]) -> "SchedulerCache":
+    def rebuild(cls, view: View, assumed: dict[str, str]) -> SchedulerCache:
         """Build a cache from a view. `assumed` maps each assumed pod to its node."""
         cache = cls()
         for key, namespace in view.items(Namespace):

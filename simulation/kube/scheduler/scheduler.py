@@ -68,7 +68,7 @@ class Scheduler:
         self._equivalence_cache: EquivalenceCache | None = None
         """Node classes for recently scheduled templates. It's reset whenever the cache is rebuilt."""
 
-    def start(self, cluster: "SchedulerCluster", holder: str) -> None:
+    def start(self, cluster: SchedulerCluster, holder: str) -> None:
         """Start scheduling on the node that acquired the lease, from a fresh list."""
         state = self.state
         state.holder, state.since = holder, cluster.now
@@ -84,7 +84,7 @@ class Scheduler:
         if watch.server:
             self.relist(cluster)
 
-    def stop(self, cluster: "SchedulerCluster") -> None:
+    def stop(self, cluster: SchedulerCluster) -> None:
         """Stop scheduling after losing the lease, and drop all queued and assumed pods."""
         state = self.state
         state.holder = ""
@@ -93,7 +93,7 @@ class Scheduler:
         self._cache = None
         cluster.watches.remove(PROCESS)
 
-    def relist(self, cluster: "SchedulerCluster") -> None:
+    def relist(self, cluster: SchedulerCluster) -> None:
         """Rebuild the cache and queue every unscheduled pod after the watch restarts."""
         if not self.state.holder:
             return
@@ -111,7 +111,7 @@ class Scheduler:
                 self._enqueue(cluster, pod, previous.causes if previous else ())
         self._schedule_next_cycle(cluster)
 
-    def on_watch_events(self, cluster: "SchedulerCluster", changes: Iterable[Change]) -> None:
+    def on_watch_events(self, cluster: SchedulerCluster, changes: Iterable[Change]) -> None:
         """Update the queue and the cache, and requeue the pods that a change may make schedulable."""
         if not self.state.holder:
             return
@@ -126,7 +126,7 @@ class Scheduler:
                 self._requeue_unschedulable(cluster, cluster_event, change)
         self._schedule_next_cycle(cluster)
 
-    def explain(self, cluster: "SchedulerCluster", pod: Pod) -> Explanation:
+    def explain(self, cluster: SchedulerCluster, pod: Pod) -> Explanation:
         """Return every plugin's result for a pod on every node, as if the pod weren't scheduled yet."""
         view = self._view(cluster)
         assumed = {key: each.node for key, each in self.state.assumed.items()}
@@ -135,7 +135,7 @@ class Scheduler:
         cache.remove_pod(info.key)
         return explain(msgspec.structs.replace(info, node_name=""), cache.snapshot())
 
-    def rejections(self, cluster: "SchedulerCluster", pod: Pod) -> tuple[int, dict[str, Reasons]]:
+    def rejections(self, cluster: SchedulerCluster, pod: Pod) -> tuple[int, dict[str, Reasons]]:
         """Return the number of nodes, and why each one would reject an unscheduled pod right now."""
         view = self._view(cluster)
         cache = self._cache if cluster.watches.is_connected(PROCESS) else None
@@ -147,12 +147,12 @@ class Scheduler:
         snapshot = with_nominated(cache.snapshot(), nominated)
         return len(snapshot.nodes), find_rejections(info, snapshot.nodes, snapshot)
 
-    def _view(self, cluster: "SchedulerCluster") -> View:
+    def _view(self, cluster: SchedulerCluster) -> View:
         if self.state.holder and cluster.watches.is_connected(PROCESS):
             return cluster.watches.view(cluster, PROCESS)
         return View(cluster.store)
 
-    def _get_cache(self, cluster: "SchedulerCluster") -> SchedulerCache:
+    def _get_cache(self, cluster: SchedulerCluster) -> SchedulerCache:
         if self._cache is None:
             assumed = {key: each.node for key, each in self.state.assumed.items()}
             self._cache = SchedulerCache.rebuild(cluster.watches.view(cluster, PROCESS), assumed)
@@ -160,7 +160,7 @@ class Scheduler:
         return self._cache
 
     def _schedule_by_equivalence(
-        self, cluster: "SchedulerCluster", pod: PodInfo, start: int, attempt: int, with_scores: bool
+        self, cluster: SchedulerCluster, pod: PodInfo, start: int, attempt: int, with_scores: bool
     ) -> ScheduleResult | None:
         cache = self._get_cache(cluster)
         if self._equivalence_cache is None:
@@ -175,7 +175,7 @@ class Scheduler:
             and not other_scheduler(pod)
         )
 
-    def _enqueue(self, cluster: "SchedulerCluster", pod: Pod, causes: tuple[int, ...]) -> None:
+    def _enqueue(self, cluster: SchedulerCluster, pod: Pod, causes: tuple[int, ...]) -> None:
         meta = pod.metadata
         queued_pod = QueuedPodInfo(
             key=f"{meta.namespace}/{meta.name}",
@@ -186,7 +186,7 @@ class Scheduler:
         )
         self.state.queue.add(queued_pod, cluster.now)
 
-    def _on_pod_change(self, cluster: "SchedulerCluster", change: Change) -> None:
+    def _on_pod_change(self, cluster: SchedulerCluster, change: Change) -> None:
         state, new = self.state, change.new
         if isinstance(new, Pod) and self._needs_scheduling(new):
             queued_pod = state.queue.get(change.key)
@@ -204,7 +204,7 @@ class Scheduler:
             self._get_cache(cluster).remove_pod(change.key)
 
     def _requeue_unschedulable(
-        self, cluster: "SchedulerCluster", cluster_event: ClusterEvent, change: Change
+        self, cluster: SchedulerCluster, cluster_event: ClusterEvent, change: Change
     ) -> None:
         """Requeue the unschedulable pods that this event may help."""
         queue = self.state.queue
@@ -218,7 +218,7 @@ class Scheduler:
             ):
                 queue.requeue(key, cluster.now, (change.id,))
 
-    def _schedule_next_cycle(self, cluster: "SchedulerCluster") -> None:
+    def _schedule_next_cycle(self, cluster: SchedulerCluster) -> None:
         due = self.state.queue.next_due(cluster.now)
         if due is None:
             return
@@ -228,7 +228,7 @@ class Scheduler:
         self.state.wake_at = due
         cluster.timeline.at(due, "scheduler/cycle", "", (self.state.term, due))
 
-    def cycle(self, cluster: "SchedulerCluster", event: Event) -> None:
+    def cycle(self, cluster: SchedulerCluster, event: Event) -> None:
         """Run one scheduling cycle, for the next pod in the queue."""
         state = self.state
         if event.data != (state.term, state.wake_at) or not cluster.is_up(state.holder):
@@ -239,7 +239,7 @@ class Scheduler:
             self._schedule_one(cluster, queued_pod)
         self._schedule_next_cycle(cluster)
 
-    def _schedule_one(self, cluster: "SchedulerCluster", queued_pod: QueuedPodInfo) -> None:
+    def _schedule_one(self, cluster: SchedulerCluster, queued_pod: QueuedPodInfo) -> None:
         """Find a node for a pod, assume the pod onto it and bind it, or else report the pod as unschedulable."""
         view = cluster.watches.view(cluster, PROCESS)
         pod = view.get(Pod, queued_pod.key)
@@ -300,7 +300,7 @@ class Scheduler:
         return preset_nodes.pop(0) if preset_nodes else ""
 
     def _reserve(
-        self, cluster: "SchedulerCluster", pod: PodInfo, node: str, queued_pod: QueuedPodInfo
+        self, cluster: SchedulerCluster, pod: PodInfo, node: str, queued_pod: QueuedPodInfo
     ) -> None:
         """Record a pod as assumed, and start binding its volumes. The pod's own binding waits for them."""
         view = cluster.watches.view(cluster, PROCESS)
@@ -324,7 +324,7 @@ class Scheduler:
                 queued_pod.causes,
             )
 
-    def _on_claim_change(self, cluster: "SchedulerCluster", change: Change) -> None:
+    def _on_claim_change(self, cluster: SchedulerCluster, change: Change) -> None:
         """Bind the assumed pods that were waiting for this claim, or retry them if it was deleted."""
         view = cluster.watches.view(cluster, PROCESS)
         for key, assumed in sorted(self.state.assumed.items()):
@@ -337,7 +337,7 @@ class Scheduler:
                 assumed.claims = ()
                 self._bind(cluster, pod, assumed.node, assumed.queued_pod)
 
-    def _forget_and_retry(self, cluster: "SchedulerCluster", key: str) -> None:
+    def _forget_and_retry(self, cluster: SchedulerCluster, key: str) -> None:
         """Remove an assumed pod from its node, and requeue it with backoff."""
         assumed = self.state.assumed.pop(key)
         self._get_cache(cluster).remove_pod(key)
@@ -346,7 +346,7 @@ class Scheduler:
 
     def volumes_chosen(
         self,
-        cluster: "SchedulerCluster",
+        cluster: SchedulerCluster,
         key: str,
         data: tuple[Datum, ...],
         results: tuple[Result, ...],
@@ -356,7 +356,7 @@ class Scheduler:
         if has_failed and self._is_waiting_for_volumes(key, data):
             self._forget_and_retry(cluster, key)
 
-    def volumes_late(self, cluster: "SchedulerCluster", event: Event) -> None:
+    def volumes_late(self, cluster: SchedulerCluster, event: Event) -> None:
         """Retry a pod whose volumes weren't bound within the timeout."""
         if not self._is_waiting_for_volumes(event.subject, event.data):
             return
@@ -391,7 +391,7 @@ class Scheduler:
         return tuple(pod_infos)
 
     def _bind(
-        self, cluster: "SchedulerCluster", pod: Pod, node: str, queued_pod: QueuedPodInfo
+        self, cluster: SchedulerCluster, pod: Pod, node: str, queued_pod: QueuedPodInfo
     ) -> None:
         due = self._reserve_token(cluster)
         data = (self.state.term, queued_pod.key, node)
@@ -400,7 +400,7 @@ class Scheduler:
         else:
             cluster.timeline.at(due, "scheduler/bind", "", data)
 
-    def _reserve_token(self, cluster: "SchedulerCluster") -> Instant:
+    def _reserve_token(self, cluster: SchedulerCluster) -> Instant:
         """Reserve a token from the client's rate limiter, and return when the request may be sent."""
         settings, state = cluster.settings, self.state
         interval = SECOND // settings.scheduler_qps
@@ -408,7 +408,7 @@ class Scheduler:
         state.tokens_at = max(state.tokens_at, earliest - interval) + interval
         return max(cluster.now, state.tokens_at)
 
-    def bind(self, cluster: "SchedulerCluster", event: Event) -> None:
+    def bind(self, cluster: SchedulerCluster, event: Event) -> None:
         """Send a binding that was delayed by the rate limiter."""
         term, key, node = event.data
         assumed = self.state.assumed.get(str(key))
@@ -419,7 +419,7 @@ class Scheduler:
             self._send_binding(cluster, pod, str(node), assumed.queued_pod)
 
     def _send_binding(
-        self, cluster: "SchedulerCluster", pod: Pod, node: str, queued_pod: QueuedPodInfo
+        self, cluster: SchedulerCluster, pod: Pod, node: str, queued_pod: QueuedPodInfo
     ) -> None:
         write = build_binding(pod, node, queued_pod, cluster.now)
         reply = Reply("scheduler/bound", queued_pod.key, (self.state.term, queued_pod.uid))
@@ -429,7 +429,7 @@ class Scheduler:
 
     def bound(
         self,
-        cluster: "SchedulerCluster",
+        cluster: SchedulerCluster,
         key: str,
         data: tuple[Datum, ...],
         results: tuple[Result, ...],
@@ -453,7 +453,7 @@ class Scheduler:
 
     def _handle_unschedulable(
         self,
-        cluster: "SchedulerCluster",
+        cluster: SchedulerCluster,
         pod: Pod,
         queued_pod: QueuedPodInfo,
         outcome: Unschedulable,
@@ -472,7 +472,7 @@ class Scheduler:
                 cluster, "kube-scheduler", self.state.holder, writes, reply, queued_pod.causes
             )
 
-    def flush(self, cluster: "SchedulerCluster", event: Event) -> None:
+    def flush(self, cluster: SchedulerCluster, event: Event) -> None:
         """Retry a pod that has been unschedulable for five minutes, even though no event helped it."""
         term, attempts = event.data
         queued_pod = self.state.queue.unschedulable.get(event.subject)
@@ -489,7 +489,7 @@ def _spec_changed(change: Change) -> bool:
 
 
 def _ignore_response(
-    cluster: "SchedulerCluster", subject: str, data: tuple[Datum, ...], results: tuple[Result, ...]
+    cluster: SchedulerCluster, subject: str, data: tuple[Datum, ...], results: tuple[Result, ...]
 ) -> None:
     """Ignore the response to a status update. If it failed, the next attempt writes it again."""
 

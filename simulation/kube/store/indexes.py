@@ -4,7 +4,7 @@ An index is derived from the objects alone, and an invariant checks that it equa
 """
 
 from collections.abc import Callable
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.meta import as_selector
@@ -12,7 +12,6 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import EndpointSlice, Service
 from simulation.kube.objects.workload import Job, ReplicaSet
 
-K = TypeVar("K", bound=AnyObject)
 """One kind of object."""
 
 
@@ -83,7 +82,7 @@ def exposure(service: Service) -> str:
     return EXPOSED if node_ports_of(service) else ""
 
 
-class Index(Generic[K]):
+class Index[K: AnyObject]:
     """Groups the objects of one kind by a value computed from each, like a client-go IndexFunc."""
 
     __slots__ = ("kind", "name", "value_of")

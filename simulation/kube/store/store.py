@@ -17,15 +17,15 @@ from simulation.kernel.units import Instant
 from simulation.kube.limits import CHANGES_KEPT_MAX, TOMBSTONES_MAX
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.store.indexes import INDEXES, Index, Indexes, K
+from simulation.kube.store.indexes import INDEXES, Index, Indexes
 from simulation.kube.store.pod_counts import PodCounts
 from simulation.kube.store.pod_interner import PodInterner
 
 Objects = list[AnyObject]
 Keys = list[str]
 Items = list[tuple[str, AnyObject]]
-Listed = list[K]
-Pairs = list[tuple[str, K]]
+type Listed[K] = list[K]
+type Pairs[K] = list[tuple[str, K]]
 
 
 class Change(Record):
@@ -132,7 +132,7 @@ class Store:
         return self._changes[0].version - 1 if self._changes else self.version
 
     @overload
-    def get(self, kind: type[K], key: str) -> K | None: ...
+    def get[K: AnyObject](self, kind: type[K], key: str) -> K | None: ...
     @overload
     def get(self, kind: str, key: str) -> AnyObject | None: ...
     def get(self, kind: Any, key: str) -> Any:
@@ -142,7 +142,7 @@ class Store:
         return objects.get(key) if objects is not None else None
 
     @overload
-    def list(self, kind: type[K]) -> Listed[K]: ...
+    def list[K: AnyObject](self, kind: type[K]) -> Listed[K]: ...
     @overload
     def list(self, kind: str) -> Objects: ...
     def list(self, kind: Any) -> Any:
@@ -155,7 +155,7 @@ class Store:
         return sorted(self.state.objects.get(kind_name(kind), {}))
 
     @overload
-    def by(self, index: Index[K], value: str) -> Pairs[K]: ...
+    def by[K: AnyObject](self, index: Index[K], value: str) -> Pairs[K]: ...
     @overload
     def by(self, index: str, value: str) -> Items: ...
     def by(self, index: Any, value: str) -> Any:

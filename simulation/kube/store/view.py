@@ -9,7 +9,7 @@ from typing import Any, overload
 
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.store.indexes import INDEXES, Index, K, owner_uids
+from simulation.kube.store.indexes import INDEXES, Index, owner_uids
 from simulation.kube.store.pod_counts import PodCategory
 from simulation.kube.store.store import Changes, Items, Listed, Objects, Pairs, Store, kind_name
 
@@ -37,7 +37,7 @@ class View:
         return self._older.get(kind, {})
 
     @overload
-    def get(self, kind: type[K], key: str) -> K | None: ...
+    def get[K: AnyObject](self, kind: type[K], key: str) -> K | None: ...
     @overload
     def get(self, kind: str, key: str) -> AnyObject | None: ...
     def get(self, kind: Any, key: str) -> Any:
@@ -48,7 +48,7 @@ class View:
         return self._overlay(kind_name(kind)).get(key, newest)
 
     @overload
-    def list(self, kind: type[K]) -> Listed[K]: ...
+    def list[K: AnyObject](self, kind: type[K]) -> Listed[K]: ...
     @overload
     def list(self, kind: str) -> Objects: ...
     def list(self, kind: Any) -> Any:
@@ -56,7 +56,7 @@ class View:
         return [obj for _, obj in self.items(kind)]
 
     @overload
-    def items(self, kind: type[K]) -> Pairs[K]: ...
+    def items[K: AnyObject](self, kind: type[K]) -> Pairs[K]: ...
     @overload
     def items(self, kind: str) -> Items: ...
     def items(self, kind: Any) -> Any:
@@ -67,7 +67,7 @@ class View:
         return [(key, obj) for key, obj in pairs if obj is not None]
 
     @overload
-    def by(self, index: Index[K], value: str) -> Listed[K]: ...
+    def by[K: AnyObject](self, index: Index[K], value: str) -> Listed[K]: ...
     @overload
     def by(self, index: str, value: str) -> Objects: ...
     def by(self, index: Any, value: str) -> Any:

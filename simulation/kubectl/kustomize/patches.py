@@ -92,5 +92,5 @@ def _matches(pattern: str, value: object) -> bool:
         return pattern == value
     try:
         return search_with_budget(f"^(?:{pattern})$", str(value), False) is not None
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         raise CommandError(f"error: error parsing regexp: `{pattern}`") from None

@@ -283,7 +283,7 @@ def _coerce(old_value: Any, value: Any) -> Any:
         return text
     try:
         found = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         found = None
     if type(found) is not type(old_value):
         yaml_type = {bool: "bool", int: "int"}.get(type(old_value), "float")

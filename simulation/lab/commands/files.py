@@ -46,7 +46,7 @@ class SaveFile(CommandRecord, frozen=True, tag="save-file"):
                 if not is_valid_file_path(world, self.name):
                     raise Refused("file-path-invalid", path=self.name)
                 world.outside.files = apply_file_changes(world.outside.files, {path: self.text})
-        except (CommandError, BudgetExceeded):
+        except CommandError, BudgetExceeded:
             raise Refused("home-full", limit=HOME_FILES_MAX, limit_bytes=HOME_BYTES_MAX) from None
 
 

@@ -76,7 +76,10 @@ def parse_words(usage: str, words: list[str]) -> list[str | int | bool]:
         if arguments[index].is_optional and len(positional) < len(arguments):
             later_count = len(arguments) - 1 - index
             positional.insert(len(positional) - later_count, "")
-    return [*map(_parse_value, arguments, positional), *(flag in words for flag in flags)]
+    return [
+        *map(_parse_value, arguments, positional, strict=False),
+        *(flag in words for flag in flags),
+    ]
 
 
 def format_words(usage: str, values: list[str | int | bool]) -> list[str]:

@@ -166,7 +166,7 @@ class Evaluator:
             value = _to_json(self._runner.run(expression.program, expression.work))
         except TooCostly:
             raise ExpressionTooCostly from None
-        except (LookupError, ArithmeticError):
+        except LookupError, ArithmeticError:
             # For example, the condition indexed an empty list of pods or divided by zero requests. It may have
             # a value later.
             value = None

@@ -74,11 +74,12 @@ ONGOING_PROBLEM_CHECKS: dict[str, Callable[[World, Any], bool]] = {
     "nodes-awaited": _is_seen_by_autoscaler,
     "nodes-backing-off": _is_seen_by_autoscaler,
     "nodes-would-not-help": _is_seen_by_autoscaler,
-    "pod-not-ready-with-node": lambda world, pod: not is_node_ready(
-        world.store, pod.spec.node_name
+    "pod-not-ready-with-node": lambda world, pod: (
+        not is_node_ready(world.store, pod.spec.node_name)
     ),
-    "pod-unschedulable": lambda world, pod: not pod.spec.node_name
-    and not _is_seen_by_autoscaler(world, pod),
+    "pod-unschedulable": lambda world, pod: (
+        not pod.spec.node_name and not _is_seen_by_autoscaler(world, pod)
+    ),
 }
 """Maps the key of each problem entry to a predicate that checks whether the problem persists."""
 

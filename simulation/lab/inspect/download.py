@@ -1,7 +1,7 @@
 """Exports manifests as YAML, in apply order: either one object and its dependencies, or all user objects."""
 
 from collections.abc import Iterator
-from typing import Any, TypeVar
+from typing import Any
 
 from simulation.formats.yaml_emitter import to_yaml
 from simulation.kernel.budget import BudgetExceeded, charge_each, use_budget
@@ -26,8 +26,6 @@ from simulation.lab.lab import Lab
 from simulation.lab.limits import FILES_BYTES_MAX
 from simulation.lab.setup.bootstrap import storage_classes, system_objects
 from simulation.lab.workloads import WorkloadObject, template_of
-
-K = TypeVar("K", bound=AnyObject)
 
 APPLY_FIRST = (
     *("Namespace", "CustomResourceDefinition", "PriorityClass", "RuntimeClass", "StorageClass"),
@@ -70,7 +68,7 @@ def download_manifests(lab: Lab, question: Json) -> Json:
             text = "---\n".join(
                 _to_yaml_document(world, each) for each in sorted(objects, key=_apply_order)
             )
-    except (BudgetExceeded, RecursionError):
+    except BudgetExceeded, RecursionError:
         text = None
     if text is None or len(text.encode()) > FILES_BYTES_MAX:
         raise Refused("download-too-large", limit_bytes=FILES_BYTES_MAX)
@@ -146,7 +144,7 @@ def _related_objects(world: World, obj: AnyObject) -> Iterator[AnyObject]:
         return
     labels = template_of(obj).metadata.labels
 
-    def neighbors(kind: type[K]) -> Iterator[K]:
+    def neighbors[K: AnyObject](kind: type[K]) -> Iterator[K]:
         candidates = charge_each(world.store.list(kind), 3)
         return (each for each in candidates if each.metadata.namespace == obj.metadata.namespace)
 

@@ -6,7 +6,7 @@ Results are cached by the Secrets' content. A cache miss costs work, so don't ca
 import re
 from collections.abc import Callable
 from hashlib import blake2b
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import msgspec
 
@@ -39,7 +39,6 @@ from simulation.lab.limits import (
 )
 from simulation.shell.errors import CommandError
 
-T = TypeVar("T")
 MASK = "••••••"
 COMMON_STEPS = re.compile(
     r"^(\.spec)?(\.jobTemplate\.spec)?(\.template(?=\.spec))?(\.spec)?(\.containers\[.*?\])?\."
@@ -99,7 +98,7 @@ class _Cache:
         self._results: dict[object, tuple[Any, int]] = {}
         self._size = 0
 
-    def get(self, key: object, compute: Callable[[], T]) -> T:
+    def get[T](self, key: object, compute: Callable[[], T]) -> T:
         found = self._results.pop(key, None)
         if found is None:
             result = compute()
@@ -192,7 +191,7 @@ def _compare(secret: Secret, bases: list[Secret]) -> Revision | None:
                 changes = compare_revisions(None, release)
             elif base:
                 changes = compare_revisions(base, release)
-    except (BudgetExceeded, CommandError):
+    except BudgetExceeded, CommandError:
         pass
     return Revision(summary, changes, REVISION_WORK_MAX - budget.left) if summary else None
 

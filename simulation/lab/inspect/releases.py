@@ -142,7 +142,7 @@ def describe_flow(world: World, secrets: list[Secret]) -> Json | None:
 
     flow: Json = {
         "defaults": masked(history.inputs[0].defaults),
-        "revisions": list(map(describe, history.revisions, history.inputs))[::-1],
+        "revisions": list(map(describe, history.revisions, history.inputs, strict=False))[::-1],
     }
     whole = next((each for each, _ in history.manifest if each.kind == "Deployment"), None)
     if whole is None:

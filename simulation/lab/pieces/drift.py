@@ -90,7 +90,7 @@ def _as_stored(world: World, manifest: Json) -> Json:
     """Return a manifest with the API server's defaults and spelling, or as it is if the server would refuse it."""
     try:
         return _describe(world, with_defaults(from_json(deepcopy(manifest), world.calendar)))
-    except (DecodeError, KeyError):
+    except DecodeError, KeyError:
         return manifest
 
 

@@ -114,7 +114,7 @@ def _reading(lab: Lab, query: Json) -> Iterator[str]:
             yield lab.world.outside.files.get(name, "")
     except LoadError as error:
         raise Refused("piece-invalid-file", file=name, line=error.problem.line) from None
-    except (BudgetExceeded, RecursionError):
+    except BudgetExceeded, RecursionError:
         raise Refused("piece-large-file", file=name) from None
 
 

@@ -5,7 +5,7 @@ The totals let a row be rebuilt without a pass over its pods.
 
 from collections import Counter
 from collections.abc import Hashable, Iterable
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from msgspec import UNSET
 
@@ -24,8 +24,6 @@ from simulation.kube.world import World
 from simulation.lab.stale_config import CONFIG_KINDS, Staleness, StalenessChecker
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.tiles import UNHEALTHY_LETTERS, letter_of
-
-Key = TypeVar("Key")
 
 
 class PodSummary(NamedTuple):
@@ -168,13 +166,13 @@ class PodIndex:
         return references
 
 
-def _add_to_group(groups: dict[Key, PodGroup], key: Key, pod: PodSummary) -> None:
+def _add_to_group[Key](groups: dict[Key, PodGroup], key: Key, pod: PodSummary) -> None:
     if key not in groups:
         groups[key] = PodGroup()
     groups[key].add(pod)
 
 
-def _remove_from_group(groups: dict[Key, PodGroup], key: Key, pod: PodSummary) -> None:
+def _remove_from_group[Key](groups: dict[Key, PodGroup], key: Key, pod: PodSummary) -> None:
     groups[key].remove(pod)
     if not groups[key].pods:
         del groups[key]

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from heapq import nsmallest
-from typing import TypeVar, cast
+from typing import cast
 
 from simulation.kube.controllers.deployment.revisions import revision_of
 from simulation.kube.controllers.statefulset.claims import template_name
@@ -28,7 +28,6 @@ from simulation.projection.limits import APP_ROW_PARTS_MAX, GROUP_PODS_MAX, GROU
 from simulation.projection.pinned_volumes import pinned_node
 from simulation.projection.tiles import LETTERS, UNHEALTHY_LETTERS
 
-Part = TypeVar("Part")
 Input = tuple[str, str]
 """One input of a row: (kind, key) for an object, or (PODS_OF or ENDPOINTS_OF, key)."""
 PODS_OF = "pods of"
@@ -93,7 +92,7 @@ class RowBuilder:
         self.inputs.add((kind, key))
         return self._world.store.get(kind, key)
 
-    def _limit(self, parts: list[Part], limit: int = APP_ROW_PARTS_MAX) -> list[Part]:
+    def _limit[Part](self, parts: list[Part], limit: int = APP_ROW_PARTS_MAX) -> list[Part]:
         self._omitted += max(0, len(parts) - limit)
         self.parts += min(len(parts), limit)
         return parts[:limit]

@@ -4,7 +4,7 @@ A row is rebuilt only if its plan changed (wiring.py), or something that it was 
 """
 
 from collections import Counter
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.units import Instant
@@ -23,8 +23,6 @@ from simulation.projection.apps.wiring import RowPlan, Wiring
 from simulation.projection.deltas import Row, Rows, Tables, update_rows
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import APP_PARTS_MAX, APP_ROWS_MAX
-
-Value = TypeVar("Value")
 
 
 class BuiltRow(NamedTuple):
@@ -177,7 +175,7 @@ class AppTables:
         return namespace_row(world.store, name, pods, quotas, self._omitted[name])
 
 
-def _set_nested(
+def _set_nested[Value](
     groups: dict[str, dict[str, Value]], group: str, name: str, value: Value | None
 ) -> None:
     """Set a value in a two-level dict, or remove it if it's None."""

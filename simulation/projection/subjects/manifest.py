@@ -61,7 +61,7 @@ def _parse(file_items: tuple[tuple[str, str], ...]) -> Rows:
                     each for each in load_values(manifest_text) if _field(each, "kind") in KINDS
                 )
                 objects = truncate_list(map(_summarize, manifests))
-            except (CommandError, LoadError):
+            except CommandError, LoadError:
                 objects = None
             rows[f"Folder/{folder}" if is_folder else f"File/{path}"] = {"objects": objects}
     return rows
@@ -88,7 +88,7 @@ def _summarize(manifest: Any) -> Row:
 def _memory(request: str) -> Row:
     try:
         return {"memory": shorten(request), "memory_bytes": float(parse_quantity(request))}
-    except (ValueError, ArithmeticError):
+    except ValueError, ArithmeticError:
         return {}
 
 
@@ -96,6 +96,6 @@ def _field(value: Any, *path: str | int) -> Any:
     try:
         for step in path:
             value = value[step]
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         return None
     return value

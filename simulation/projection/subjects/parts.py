@@ -2,17 +2,13 @@
 
 from collections.abc import Iterable
 from itertools import islice
-from typing import TypeVar
 
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.projection.limits import SUBJECT_CHARACTERS_MAX, SUBJECT_PARTS_MAX, SUBJECT_ROWS_MAX
 
-Item = TypeVar("Item")
-Object = TypeVar("Object", bound=AnyObject)
 
-
-def user_objects(objects: Iterable[Object]) -> list[Object]:
+def user_objects[Object: AnyObject](objects: Iterable[Object]) -> list[Object]:
     """Return the oldest objects outside the system namespaces, up to the row limit."""
     candidates = (each for each in objects if each.metadata.namespace not in SYSTEM_NAMESPACES)
     return sorted(candidates, key=_creation_order)[:SUBJECT_ROWS_MAX]
@@ -22,7 +18,7 @@ def _creation_order(obj: AnyObject) -> tuple[int, str, str]:
     return obj.metadata.creation_timestamp or 0, obj.metadata.namespace, obj.metadata.name
 
 
-def truncate_list(items: Iterable[Item]) -> list[Item]:
+def truncate_list[Item](items: Iterable[Item]) -> list[Item]:
     """Truncate a list to the maximum length for a row."""
     return list(islice(items, SUBJECT_PARTS_MAX))
 

@@ -28,7 +28,7 @@ def awk(words: list[str], text: str) -> tuple[str, int]:
     program = Parser(words[0], FUNCTIONS).program()
     try:
         return interpreter.run(program, text), interpreter.exit_code
-    except (OverflowError, ValueError):
+    except OverflowError, ValueError:
         raise CommandError(message("awk-out-of-range"), 2) from None
-    except (IndexError, TypeError):
+    except IndexError, TypeError:
         raise CommandError(message("awk-wrong-arguments"), 2) from None

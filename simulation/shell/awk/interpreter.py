@@ -417,7 +417,7 @@ def _match(awk: Interpreter, args: list[Value]) -> Value:
     text, pattern = awk.to_string(args[0]), awk.to_string(args[1])
     try:
         start, end = (search_with_budget(pattern, text, False) or (-1, -2))[:2]
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         raise CommandError(not_simulated(phrase("this-pattern", program="awk")), 2) from None
     awk.variables |= {"RSTART": start + 1.0, "RLENGTH": float(end - start)}
     return start + 1.0

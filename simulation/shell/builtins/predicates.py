@@ -70,7 +70,7 @@ def _regex_test(shell: Interpreter, text: str, pattern: str) -> int:
     """Evaluate `[[ TEXT =~ PATTERN ]]` and store the capture groups in BASH_REMATCH."""
     try:
         offsets = search_with_budget(pattern, text, False) or ()
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         return 2
     for number, (begin, end) in enumerate(zip(offsets[:20:2], offsets[1:20:2], strict=True)):
         shell.set(f"BASH_REMATCH[{number}]", text[begin:end] if 0 <= begin <= end else "")

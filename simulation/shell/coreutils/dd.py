@@ -31,7 +31,7 @@ class Zeros(str):
 
     size: Bytes
 
-    def __new__(cls, size: Bytes) -> "Zeros":
+    def __new__(cls, size: Bytes) -> Zeros:
         zeros = super().__new__(cls)
         zeros.size = size
         return zeros

@@ -102,7 +102,7 @@ def _run(
                 outputs.append(rendered)
     except RecursionError:
         raise CommandError(message("nested-too-deeply", program="jq"), 5) from None
-    except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+    except ArithmeticError, AttributeError, LookupError, TypeError, ValueError:
         # A function received a value of the wrong type.
         raise CommandError(message("jq-wrong-type"), 5) from None
     status = 0 if "e" not in options or is_truthy(last) else 1

@@ -397,10 +397,9 @@ FUNCTIONS: dict[str, Call] = {
     "@base64d": _nullary(_base64_decode),
     "@csv": _nullary(lambda value: _format_row(value, ",")),
     "@html": _nullary(
-        lambda value: to_string(value)
-        .replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
+        lambda value: (
+            to_string(value).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+        )
     ),
     "@json": _nullary(to_json),
     "@sh": _nullary(

@@ -50,7 +50,7 @@ class Closure(Record):
     """A filter passed as an argument, with the environment of its call site."""
 
     node: Node
-    env: "Env"
+    env: Env
 
 
 class Function(Record):
@@ -58,7 +58,7 @@ class Function(Record):
 
     parameters: tuple[str, ...]
     body: Node
-    env: "Env"
+    env: Env
 
 
 Env = dict[str, Any]
@@ -546,7 +546,7 @@ def _arithmetic(operator: str, left: Any, right: Any) -> Any:
             if operator != "/"
             else left / right
         )
-    except (OverflowError, ZeroDivisionError):
+    except OverflowError, ZeroDivisionError:
         return LARGEST_FLOAT
     # jq's numbers are doubles, and it prints infinity as the largest one.
     if abs(result) >= 2**63:

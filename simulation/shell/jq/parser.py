@@ -344,7 +344,7 @@ def parse_json_stream(text: str) -> list[Any]:
     while pos < len(text):
         try:
             value, pos = decoder.raw_decode(text, pos)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             line = text.count("\n", 0, pos) + 1
             error = f"jq: parse error: Invalid numeric literal at line {line}, column {pos + 1}"
             raise CommandError(error, 5) from None

@@ -242,7 +242,7 @@ def request_body(options: CurlOptions, read: ReadFile) -> str:
 def _seconds(text: str) -> Duration:
     try:
         found = round(float(text) * SECOND)
-    except (OverflowError, ValueError):
+    except OverflowError, ValueError:
         found = -1
     if found < 0:
         raise CommandError(

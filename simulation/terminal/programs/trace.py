@@ -26,7 +26,7 @@ def trace(world: TerminalWorld, words: list[str]) -> Output:
     rows = [("TIME", "COMPONENT", "OBJECT", "MESSAGE")]
     rows += [_row(world, action, each) for each in summarize_effects(effects)]
     widths = [max(map(len, column)) + 2 for column in zip(*rows, strict=True)]
-    lines = ["".join(map(str.ljust, row, widths)).rstrip() for row in rows]
+    lines = ["".join(map(str.ljust, row, widths, strict=False)).rstrip() for row in rows]
     if stop := effects.find_blocker(world):
         lines.append(record(stop[1]))
     return Output("\n".join(lines) + "\n")

@@ -174,7 +174,7 @@ class SessionManager:
                 self.state.sessions.pop(session.id, None)
                 raise
             self._stop(world, line, problem)
-        except (AssertionError, Refused):
+        except AssertionError, Refused:
             raise
         except Exception as problem:
             session.fault = summarize_exception(problem)

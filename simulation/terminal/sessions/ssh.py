@@ -30,7 +30,7 @@ def delegate_to_kubectl(world: TerminalWorld, session: Session) -> bool:
         node = NodeHost(world, machine, run_program, None)
         if preceding_lines:
             run_line(node, preceding_lines, NODE_BUILTINS)
-    except (CommandError, NeedsSession):
+    except CommandError, NeedsSession:
         return False
     argv = without_kubeconfig(argv)
     for word in argv:

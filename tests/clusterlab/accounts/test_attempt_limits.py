@@ -113,7 +113,7 @@ def test_past_the_limit_a_transfer_code_is_neither_checked_nor_used_up(clock: Fa
 
 
 def test_password_reset_requests_are_limited_without_blocking_sign_in(settings: Any) -> None:
-    settings.EMAIL_HOST = "mail.school.example"
+    settings.MAIL_SERVER = settings.MAIL_SERVER | {"host": "mail.school.example"}
     user = an_instructor()[0]
     user.email = "kim@school.example"
     user.save()

@@ -99,7 +99,7 @@ def test_a_password_can_be_reset_by_email_if_a_mail_server_is_set(
     get_user_model().objects.update(email="kim@school.example")
     browser = a_browser()
     assert browser.get("/teach/reset").status_code == 404
-    settings.EMAIL_HOST = "mail.school.example"
+    settings.MAIL_SERVER = settings.MAIL_SERVER | {"host": "mail.school.example"}
     assert "/teach/reset" in browser.get("/teach/enter").content.decode()
 
     assert browser.post("/teach/reset", {"email": "kim@school.example"}).url == "/teach/reset/sent"

@@ -46,7 +46,7 @@ class Exchange:
     def __init__(self, app: KubernetesApi, scope: dict[str, Any]) -> None:
         self.peer = ApplicationCommunicator(app, scope)
 
-    async def start(self) -> "Exchange":
+    async def start(self) -> Exchange:
         start = await self.peer.receive_output(PATIENCE_S)
         self.code = start["status"]
         self.headers = {name.decode(): value.decode() for name, value in start["headers"]}

@@ -23,7 +23,7 @@ MANIFEST = "{apiVersion: v1, kind: ConfigMap, metadata: {name: fetched}}"
 
 
 class Handler(BaseHTTPRequestHandler):
-    server: "Site"
+    server: Site
 
     def do_GET(self) -> None:
         self.server.paths.append(self.path)

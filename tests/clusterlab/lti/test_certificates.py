@@ -1,7 +1,5 @@
 """An administrator learns why OpenSSL refused an LMS's certificate."""
 
-import sys
-
 import pytest
 
 from tests.support.server.fake_lms import LEARNER, Lms
@@ -18,7 +16,6 @@ def test_an_unknown_authority_is_named_as_the_reason(
     assert f"{lms.url} (unable to get local issuer certificate)" in page
 
 
-@pytest.mark.skipif(sys.version_info < (3, 13), reason="Older Pythons accept this authority")
 @pytest.mark.parametrize("lms", [{"has_key_usage": False}], indirect=True)
 def test_a_trusted_authority_without_a_key_usage_is_named_as_the_reason(lms: Lms) -> None:
     page = lms.launch("Ann", LEARNER).text

@@ -46,7 +46,7 @@ class Net:
     def heal(self) -> None:
         self.cuts = []
 
-    def settle(self) -> "Net":
+    def settle(self) -> Net:
         """Deliver until everybody is silent."""
         queue = self._collect()
         while queue:

@@ -88,19 +88,19 @@ class Classroom:
         projector.goto(f"{self.site.url}{address}")
         return projector
 
-    def join(self, name: str, lang: str, **more: object) -> "Visitor":
+    def join(self, name: str, lang: str, **more: object) -> Visitor:
         """Join a class that hasn't started, and wait for its welcome."""
         learner = self.enter(name, lang, **more)
         expect(learner.page.locator("#column .sentence")).to_contain_text(name)
         return learner
 
-    def enter(self, name: str, lang: str, **more: object) -> "Visitor":
+    def enter(self, name: str, lang: str, **more: object) -> Visitor:
         """Join as a new learner, and go straight to the class's page."""
         learner = self.visit(lang, **more)
         learner.page.goto(learner.submit(f"/join/{self.code}", name=name))
         return learner
 
-    def type_code(self, name: str, lang: str, typed: str = "", **more: object) -> "Visitor":
+    def type_code(self, name: str, lang: str, typed: str = "", **more: object) -> Visitor:
         """Join a class that hasn't started by typing its code and a name."""
         learner = self.visit(lang, **more)
         learner.page.goto(f"{self.site.url}/join")

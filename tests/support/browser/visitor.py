@@ -132,7 +132,7 @@ class Visitor:
         """Submit the home page's form for a paused lab without rendering the page, and return the lab's URL."""
         return self.submit("/", **{"paused": "1", **fields})
 
-    def open_lab(self, url: str = "") -> "Visitor":
+    def open_lab(self, url: str = "") -> Visitor:
         """Open the lab at a URL, or a new paused lab."""
         self.page.goto(url or self.create_lab())
         return self.wait_for_lab()
@@ -142,11 +142,11 @@ class Visitor:
         self.page.goto(self.submit(f"/lesson/{lesson}/start", challenge="1"))
         return self.page
 
-    def open_projector(self) -> "Visitor":
+    def open_projector(self) -> Visitor:
         """Switch from the lab page to its projector view."""
         return self.open_lab(f"{self.page.url}&view=stage")
 
-    def wait_for_lab(self) -> "Visitor":
+    def wait_for_lab(self) -> Visitor:
         """Wait for the diagram and its fonts. The fallback fonts have different sizes."""
         machines = "body.lab:not(.loading) #scene :is([data-kind=Node], [data-kind=Machine])"
         self.page.locator(machines).first.wait_for()

@@ -65,7 +65,7 @@ class RecordingEventLog(EventLog):
 class BareContainer:
     """A container with only the file utilities, because there is no terminal here."""
 
-    def __init__(self, world: "SmallWorld", pod: Pod, name: str) -> None:
+    def __init__(self, world: SmallWorld, pod: Pod, name: str) -> None:
         run = world.kubelets.run_of(pod)
         self.found = world, world.kubelets.get(pod.spec.node_name), run, run.container(name)
 
@@ -198,7 +198,7 @@ class SmallWorld:
     def pod(self, name: str) -> Any:
         return self.store.get("Pod", f"default/{name}")
 
-    def enter_container(self, pod: Pod, name: str, allow_side_effects: bool) -> "BareContainer":
+    def enter_container(self, pod: Pod, name: str, allow_side_effects: bool) -> BareContainer:
         return BareContainer(self, pod, name)
 
     def pending_files(self, *container: Any) -> dict[str, str]:

@@ -32,7 +32,7 @@ class Assignee(Responder):
         self.url = client.get(self.task_url).context["page"]["url"]
         run_jobs("tasks")
 
-    def run_blind_script(self) -> "Assignee":
+    def run_blind_script(self) -> Assignee:
         for line in list_blind_script(self.investigation.opening_snapshot.thaw().world):
             self.execute(line)
         return self

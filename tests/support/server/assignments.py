@@ -33,7 +33,7 @@ class Learner(Candidate):
     def press_start(self, task=TASK):
         return self.client.post(f"{self.page}/start", {"task": task})
 
-    def start(self, task=TASK) -> "Learner":
+    def start(self, task=TASK) -> Learner:
         response = self.press_start(task)
         assert response.status_code == 302, response.content
         self.id, self.number = response["Location"].split("/")[3], 1

@@ -75,7 +75,7 @@ class Candidate:
     def row(self) -> AttemptTask:
         return self.attempt.tasks.get(number=self.number)
 
-    def open(self, number: int = 1) -> "Candidate":
+    def open(self, number: int = 1) -> Candidate:
         """Open a task, and let a worker prepare its lab."""
         self.number = number
         attempts.open_task(self.attempt, number)

@@ -64,7 +64,7 @@ class Hall:
         self.do("next")
 
     @classmethod
-    def ready(cls) -> "Hall":
+    def ready(cls) -> Hall:
         return cls(registry.read_sources()["a-node-dies"])
 
     @property

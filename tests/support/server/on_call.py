@@ -105,12 +105,12 @@ class Responder:
         hosted = self._hosted()
         return {"lab": hosted.id, "at": hosted.universe.now}
 
-    def end(self, line: dict[str, Any]) -> "Responder":
+    def end(self, line: dict[str, Any]) -> Responder:
         """Store a line that ends now, which may be long after it was executed."""
         self.act("record", **line | self._place())
         return self
 
-    def enter(self, *lines: str) -> "Responder":
+    def enter(self, *lines: str) -> Responder:
         for text in lines:
             self.end(self.execute(text))
         return self

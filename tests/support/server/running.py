@@ -183,7 +183,7 @@ class House:
         """Return an address of the site."""
         return f"http://127.0.0.1:{self.port}{path}"
 
-    def open_lab(self, **fields: str) -> "Viewer":
+    def open_lab(self, **fields: str) -> Viewer:
         """Open a lab as a visitor does, and look at it."""
         return Viewer(self, *Visitor(self.url("")).open_lab(**fields))
 
@@ -324,7 +324,7 @@ class Viewer:
                 return self.until(
                     lambda m: m.get("id") == id and m["t"] in ("applied", "refused", "answer"), 2
                 )
-            except (AssertionError, OSError, ConnectionError, EOFError):
+            except AssertionError, OSError, ConnectionError, EOFError:
                 pass
             except Exception as problem:
                 if "Connection" not in type(problem).__name__:

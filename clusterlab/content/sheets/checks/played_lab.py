@@ -50,7 +50,7 @@ class Meters:
         try:
             with use_budget(Budget()) as budget:
                 yield
-        except (BudgetExceeded, RecursionError):
+        except BudgetExceeded, RecursionError:
             raise TooMuchWork from None
         if budget.left < 0:
             raise TooMuchWork
@@ -90,7 +90,7 @@ class PlayedLab(Runner):
         """Why the lab refused a line, by ID."""
 
     @classmethod
-    def open(cls, draft: Draft, cue: int, meters: Meters) -> "PlayedLab":
+    def open(cls, draft: Draft, cue: int, meters: Meters) -> PlayedLab:
         """Return the new lab that a class would open at a cue."""
         if task := draft.sheet.challenge:
             return cls(Moment(Snapshot.take(open_fresh_lab(task)), {}), meters)

@@ -24,7 +24,7 @@ class Rule(NamedTuple):
     service: str
     is_ingress: bool
 
-    def covers(self, other: "Rule") -> bool:
+    def covers(self, other: Rule) -> bool:
         """Return whether this rule matches every request that another one does."""
         if self.host not in (ANY_HOST, other.host):
             return False

@@ -45,7 +45,7 @@ class App:
         )
         return with_default_resources(Pod(metadata=meta, spec=template.spec), self._world.store)
 
-    def resembles(self, other: "App") -> bool:
+    def resembles(self, other: App) -> bool:
         """Return whether another app could be this one under a new name."""
         mine, theirs = self.workload.template, other.workload.template
         label = mine.metadata.labels.get("app")

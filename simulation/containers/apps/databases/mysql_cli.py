@@ -102,6 +102,11 @@ def _format(result: Result, is_boxed: bool, has_names: bool) -> str:
         return "".join("\t".join(row) + "\n" for row in head + rows)
     widths = client.column_widths(head + rows)
     rule = f"+{'+'.join('-' * (width + 2) for width in widths)}+\n"
-    top = "".join(f"| {' | '.join(map(client.pad, row, widths))} |\n{rule}" for row in head)
-    lines = [f"| {' | '.join(map(client.pad, row, widths, result.numeric))} |\n" for row in rows]
+    top = "".join(
+        f"| {' | '.join(map(client.pad, row, widths, strict=False))} |\n{rule}" for row in head
+    )
+    lines = [
+        f"| {' | '.join(map(client.pad, row, widths, result.numeric, strict=False))} |\n"
+        for row in rows
+    ]
     return rule + top + "".join(lines) + rule

@@ -169,5 +169,7 @@ def _align(result: Result, rows: list[list[str]]) -> tuple[list[str], list[str]]
     # psql doesn't pad text in the last column.
     if not result.numeric[-1]:
         widths[-1] = 0
-    body = [" " + " | ".join(map(client.pad, row, widths, result.numeric)) for row in rows]
+    body = [
+        " " + " | ".join(map(client.pad, row, widths, result.numeric, strict=False)) for row in rows
+    ]
     return [*title, f" {' | '.join(headings)} ", rule], body

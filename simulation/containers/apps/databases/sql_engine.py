@@ -66,8 +66,8 @@ class Dialect(Record):
 
     is_mysql: bool
     errors: dict[str, str]
-    list_databases: Callable[["Session"], Result]
-    list_tables: Callable[["Session"], Result]
+    list_databases: Callable[[Session], Result]
+    list_tables: Callable[[Session], Result]
 
 
 class SqlError(Exception):

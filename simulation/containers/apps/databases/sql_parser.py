@@ -6,13 +6,12 @@ It can't tell a syntax error from valid SQL that it doesn't know, so it reports 
 import re
 from collections.abc import Callable, Iterator
 from functools import lru_cache
-from typing import Literal, TypeVar
+from typing import Literal
 
 from simulation.containers.apps.databases.wire import Value
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
 
-T = TypeVar("T")
 Key = Literal["", "primary", "unique"]
 
 TOKEN = re.compile(
@@ -157,13 +156,13 @@ class _Parser:
         if not self.accept(phrase):
             raise Unsupported
 
-    def separated_list(self, item: Callable[[], T], separator: str = ",") -> tuple[T, ...]:
+    def separated_list[T](self, item: Callable[[], T], separator: str = ",") -> tuple[T, ...]:
         items = [item()]
         while self.accept(separator):
             items.append(item())
         return tuple(items)
 
-    def parenthesized(self, item: Callable[[], T]) -> tuple[T, ...]:
+    def parenthesized[T](self, item: Callable[[], T]) -> tuple[T, ...]:
         self.expect("(")
         items = self.separated_list(item)
         self.expect(")")

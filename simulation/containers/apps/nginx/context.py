@@ -92,7 +92,7 @@ class Context:
         """Return whether a regular expression matches, and keep its captures if so."""
         try:
             offsets = regex.search_with_budget(pattern, text, ignore_case)
-        except (regex.InvalidPattern, regex.UnsupportedPattern):
+        except regex.InvalidPattern, regex.UnsupportedPattern:
             raise Unsimulated from None
         if offsets is not None and len(offsets) > 2:
             spans = zip(offsets[::2], offsets[1::2], strict=True)

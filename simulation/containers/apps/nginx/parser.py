@@ -40,17 +40,17 @@ class Directive(Record):
     args: tuple[str, ...] = ()
     position: str = ""
     """The source location, as FILE:LINE."""
-    block: tuple["Directive", ...] = ()
+    block: tuple[Directive, ...] = ()
 
     def error(self, text: str) -> ConfigError:
         """Return an error that points at the directive."""
         return ConfigError(f"{text} in {self.position}")
 
-    def children_named(self, name: str) -> list["Directive"]:
+    def children_named(self, name: str) -> list[Directive]:
         """Return the child directives with this name."""
         return [directive for directive in self.block if directive.name == name]
 
-    def walk(self) -> Iterator["Directive"]:
+    def walk(self) -> Iterator[Directive]:
         """Yield all nested directives, except the entries of tables such as `map`."""
         for directive in self.block:
             yield directive

@@ -118,7 +118,7 @@ def loaded_config(app: App) -> Config | None:
         snapshot = Snapshot(MAIN_FILE, _config_files(files)).encode()
     try:
         return load_config(snapshot)
-    except (ConfigError, TooLarge):
+    except ConfigError, TooLarge:
         return None
 
 

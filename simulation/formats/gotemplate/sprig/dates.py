@@ -32,7 +32,7 @@ class Time(Typed):
     def String(self) -> str:
         return self.Format("2006-01-02 15:04:05.999999999 -0700 MST")
 
-    def UTC(self) -> "Time":
+    def UTC(self) -> Time:
         return self
 
     def Unix(self) -> int:

@@ -6,7 +6,6 @@ from simulation.formats.gotemplate.errors import CallError
 from simulation.formats.gotemplate.limits import VALUE_DEPTH_MAX
 from simulation.formats.gotemplate.signatures import typed
 from simulation.formats.gotemplate.values import (
-    Functions,
     charge_keys,
     kind_name,
     nested_too_deeply,
@@ -38,7 +37,7 @@ def _fail(reason: str) -> NoReturn:
     raise CallError(reason)
 
 
-FUNCTIONS: Functions = {
+FUNCTIONS: dict[str, Any] = {
     "all": lambda *values: all(values),
     "any": lambda *values: any(values),
     "coalesce": lambda *values: next(filter(None, values), None),

@@ -11,7 +11,7 @@ from typing import Any
 from simulation.formats.gotemplate.errors import CallError
 from simulation.formats.gotemplate.literals import parse_float, parse_integer
 from simulation.formats.gotemplate.signatures import typed
-from simulation.formats.gotemplate.values import Functions, Int, Ints, check_size
+from simulation.formats.gotemplate.values import Int, Ints, check_size
 from simulation.kernel.budget import charge
 
 WHOLE_DECIMAL = re.compile(r"([^.]*+)\.0++")
@@ -94,7 +94,7 @@ def _seq(*bounds: int) -> str:
     return " ".join(map(str, _until_step(start, end + direction, step)))
 
 
-FUNCTIONS: Functions = {
+FUNCTIONS: dict[str, Any] = {
     "add": lambda *values: _fold(operator.add, 0, *values),
     "add1": lambda value: _fold(operator.add, value, 1),
     "addf": lambda *values: _decimal(operator.add)(0, *values),

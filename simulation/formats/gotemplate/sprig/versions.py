@@ -60,7 +60,7 @@ class Version(Typed):
     def Metadata(self) -> str:
         return self.metadata
 
-    def Compare(self, other: "Version") -> Int:
+    def Compare(self, other: Version) -> Int:
         return Int((self.order > other.order) - (self.order < other.order))
 
 

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 ANNOTATION = "kubernetes.io/limit-ranger"
 
 
-def with_default_resources(pod: Pod, store: "Store") -> Pod:
+def with_default_resources(pod: Pod, store: Store) -> Pod:
     """Return a pod with its namespace's default requests and limits where its containers set none."""
     for items in _limit_ranges(pod, store):
         requests: Json = {}
@@ -91,7 +91,7 @@ def validate_defaulted_limits(pod: Pod) -> list[str]:
     return errors
 
 
-def check_limit_ranges(obj: AnyObject, store: "Store") -> str:
+def check_limit_ranges(obj: AnyObject, store: Store) -> str:
     """Return the error message if a pod or a claim violates a LimitRange, or an empty string."""
     if not isinstance(obj, Pod | PersistentVolumeClaim):
         return ""
@@ -106,7 +106,7 @@ def check_limit_ranges(obj: AnyObject, store: "Store") -> str:
     return errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]"
 
 
-def _limit_ranges(obj: AnyObject, store: "Store") -> list[list[Json]]:
+def _limit_ranges(obj: AnyObject, store: Store) -> list[list[Json]]:
     """Return the items of each LimitRange in an object's namespace."""
     if not store.state.objects.get("LimitRange"):
         return []

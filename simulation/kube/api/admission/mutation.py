@@ -43,7 +43,7 @@ TEMPLATE_GENERATION = "deprecated.daemonset.template.generation"
 """The annotation that numbers a DaemonSet's templates from 1. It was a field before apps/v1."""
 
 
-def mutate_object(obj: "AnyObject", store: "Store", settings: Settings, dice: Dice) -> "AnyObject":
+def mutate_object(obj: AnyObject, store: Store, settings: Settings, dice: Dice) -> AnyObject:
     """Return the object as the API server stores it."""
     if isinstance(obj, Pod):
         return _mutate_pod(obj, store, settings)
@@ -63,7 +63,7 @@ def with_template_generation(new: DaemonSet, current: DaemonSet | None) -> Daemo
     return replace(new, metadata=replace(new.metadata, annotations=annotations))
 
 
-def with_default_ingress_class(ingress: Ingress, store: "Store") -> Ingress:
+def with_default_ingress_class(ingress: Ingress, store: Store) -> Ingress:
     """Give a new Ingress the default class, or the newest of several defaults (DefaultIngressClass)."""
     has_annotation = CLASS_ANNOTATION in ingress.metadata.annotations
     if ingress.spec.ingress_class_name is not None or has_annotation:
@@ -105,7 +105,7 @@ def with_generated_selector(job: Job) -> Job:
     )
 
 
-def check_job_selector(obj: "AnyObject") -> str:
+def check_job_selector(obj: AnyObject) -> str:
     """Return the error message if a new Job was copied along with another Job's selector."""
     if not isinstance(obj, Job) or obj.spec.manual_selector:
         return ""
@@ -116,7 +116,7 @@ def check_job_selector(obj: "AnyObject") -> str:
     return f"{path}: Invalid value: \"{uid_label}\": must be '{obj.metadata.uid}'"
 
 
-def check_priority_class(obj: "AnyObject", store: "Store") -> str:
+def check_priority_class(obj: AnyObject, store: Store) -> str:
     """Return the error message if a pod's PriorityClass doesn't exist."""
     name = obj.spec.priority_class_name if isinstance(obj, Pod) else ""
     if not name or name in SYSTEM_PRIORITY_CLASSES or store.get("PriorityClass", name) is not None:
@@ -126,7 +126,7 @@ def check_priority_class(obj: "AnyObject", store: "Store") -> str:
     return f'pods "{pod}" is forbidden: no PriorityClass with name {name} was found'
 
 
-def check_pod_priority(obj: "AnyObject", store: "Store") -> str:
+def check_pod_priority(obj: AnyObject, store: Store) -> str:
     """Return the error message if a pod sets a priority that differs from its class."""
     if not isinstance(obj, Pod) or obj.spec.priority is None:
         return ""
@@ -142,7 +142,7 @@ def check_pod_priority(obj: "AnyObject", store: "Store") -> str:
     )
 
 
-def check_preemption_policy(obj: "AnyObject", store: "Store") -> ErrorList:
+def check_preemption_policy(obj: AnyObject, store: Store) -> ErrorList:
     """Return an error if a pod sets a preemptionPolicy that differs from its class's."""
     if (
         not isinstance(obj, Pod)
@@ -161,7 +161,7 @@ def check_preemption_policy(obj: "AnyObject", store: "Store") -> ErrorList:
     return [] if requested_policy == class_policy else [("spec.preemptionPolicy", text)]
 
 
-def check_single_default_priority(obj: "AnyObject", store: "Store") -> str:
+def check_single_default_priority(obj: AnyObject, store: Store) -> str:
     """Return the error message if a PriorityClass would be a second global default."""
     if not isinstance(obj, Unsimulated) or obj.actual_kind != "PriorityClass":
         return ""
@@ -176,7 +176,7 @@ def check_single_default_priority(obj: "AnyObject", store: "Store") -> str:
     )
 
 
-def with_service_account(pod: Pod, store: "Store") -> Pod:
+def with_service_account(pod: Pod, store: Store) -> Pod:
     """Apply a ServiceAccount's settings where a new pod omits them (serviceaccount/admission.go)."""
     account = store.get(
         "ServiceAccount", f"{pod.metadata.namespace}/{pod.spec.service_account_name or 'default'}"
@@ -190,7 +190,7 @@ def with_service_account(pod: Pod, store: "Store") -> Pod:
     return pod if rest == pod.spec.rest else replace(pod, spec=replace(pod.spec, rest=rest))
 
 
-def check_service_account(obj: "AnyObject", store: "Store") -> str:
+def check_service_account(obj: AnyObject, store: Store) -> str:
     """Return the error message if a pod's ServiceAccount doesn't exist.
 
     The "default" account is assumed to exist, because a controller creates it with each namespace.
@@ -206,7 +206,7 @@ def check_service_account(obj: "AnyObject", store: "Store") -> str:
     )
 
 
-def _mutate_pod(pod: Pod, store: "Store", settings: Settings) -> Pod:
+def _mutate_pod(pod: Pod, store: Store, settings: Settings) -> Pod:
     """Apply a pod's defaults, its priority and the default tolerations (DefaultTolerationSeconds)."""
     pod = _with_priority(pods.default_pod(pod), store)
     tolerations = list(pod.spec.tolerations)
@@ -223,7 +223,7 @@ def _mutate_pod(pod: Pod, store: "Store", settings: Settings) -> Pod:
     return replace(pod, spec=replace(pod.spec, tolerations=tuple(tolerations)))
 
 
-def _with_priority(pod: Pod, store: "Store") -> Pod:
+def _with_priority(pod: Pod, store: Store) -> Pod:
     """Set a pod's priority and preemption policy from its PriorityClass (the Priority plugin)."""
     if pod.spec.priority is not None:
         return pod

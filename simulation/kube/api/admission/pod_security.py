@@ -31,7 +31,7 @@ VERSION = re.compile(r"v1\.([0-9]|[1-9][0-9]{1,8})")
 PLURAL_MIN = 2
 
 
-def check_pod_security(obj: AnyObject, store: "Store") -> str:
+def check_pod_security(obj: AnyObject, store: Store) -> str:
     """Return the error message if a pod's namespace doesn't allow it, or an empty string."""
     if not isinstance(obj, Pod):
         return ""
@@ -41,7 +41,7 @@ def check_pod_security(obj: AnyObject, store: "Store") -> str:
 
 
 def security_warnings(
-    obj: AnyObject, store: "Store", before: AnyObject | None = None
+    obj: AnyObject, store: Store, before: AnyObject | None = None
 ) -> tuple[str, ...]:
     """Return the warnings for writing an object. before: the object that it replaces."""
     if isinstance(obj, Namespace):
@@ -61,7 +61,7 @@ def security_warnings(
     return (f"would violate PodSecurity {violation_text}",) if violation_text else ()
 
 
-def enforced_policy(namespace: str, store: "Store") -> tuple[str, int]:
+def enforced_policy(namespace: str, store: Store) -> tuple[str, int]:
     """Return the level that a namespace enforces, and the minor version of its standard."""
     level, version = _policy(_namespace_labels(namespace, store), "enforce")
     return level, _minor_version(version)
@@ -88,7 +88,7 @@ def _label_errors(obj: AnyObject | None) -> list[str]:
     return errors
 
 
-def _namespace_labels(namespace: str, store: "Store") -> dict[str, str]:
+def _namespace_labels(namespace: str, store: Store) -> dict[str, str]:
     obj = store.get(Namespace, namespace)
     return obj.metadata.labels if obj is not None else {}
 
@@ -132,7 +132,7 @@ def _is_pod_spec_unchanged(obj: AnyObject, before: AnyObject | None) -> bool:
     return old is not None and new is not None and old.spec == new.spec
 
 
-def _existing_pod_warnings(new: Namespace, old: Namespace, store: "Store") -> tuple[str, ...]:
+def _existing_pod_warnings(new: Namespace, old: Namespace, store: Store) -> tuple[str, ...]:
     """Return warnings about existing pods that violate a namespace's new policy."""
     level, version = _policy(new.metadata.labels, "enforce")
     old_level, old_version = _policy(old.metadata.labels, "enforce")

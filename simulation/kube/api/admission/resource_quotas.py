@@ -41,7 +41,7 @@ class Reader(Protocol):
 
 
 def check_quotas(
-    obj: AnyObject, store: "Store", now: Instant, before: AnyObject | None = None
+    obj: AnyObject, store: Store, now: Instant, before: AnyObject | None = None
 ) -> str:
     """Return the error message if an object would exceed a quota, or an empty string."""
     for quota in _matching_quotas(obj, store):
@@ -64,7 +64,7 @@ def check_quotas(
 
 
 def charge_quotas(
-    obj: AnyObject, store: "Store", now: Instant, before: AnyObject | None = None
+    obj: AnyObject, store: Store, now: Instant, before: AnyObject | None = None
 ) -> list[ResourceQuota]:
     """Return the quotas that an object counts against, with its usage added."""
     updated_quotas: list[ResourceQuota] = []
@@ -104,7 +104,7 @@ def recalculate_usage(quota: ResourceQuota, reader: Reader, now: Instant) -> Res
     )
 
 
-def _matching_quotas(obj: AnyObject, store: "Store") -> list[ResourceQuota]:
+def _matching_quotas(obj: AnyObject, store: Store) -> list[ResourceQuota]:
     """Return the quotas in an object's namespace whose scopes match it."""
     if not store.state.objects.get("ResourceQuota"):
         return []

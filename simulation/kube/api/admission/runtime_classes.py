@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from simulation.kube.store.store import Store
 
 
-def check_runtime_class(obj: "AnyObject", store: "Store") -> str:
+def check_runtime_class(obj: AnyObject, store: Store) -> str:
     """Return the error message if a pod conflicts with its RuntimeClass, or an empty string."""
     reason = _rejection_reason(obj, store) if isinstance(obj, Pod) else ""
     # Upstream runs this plugin before generating a name, so the message only has the prefix.
@@ -24,7 +24,7 @@ def check_runtime_class(obj: "AnyObject", store: "Store") -> str:
     return f'pods "{name}" is forbidden: {reason}' if reason else ""
 
 
-def _rejection_reason(pod: Pod, store: "Store") -> str:
+def _rejection_reason(pod: Pod, store: Store) -> str:
     name, runtime_class = _class_name(pod), _get_class(pod, store)
     if name and runtime_class is None:
         return f'pod rejected: RuntimeClass "{name}" not found'
@@ -56,7 +56,7 @@ def _node_selector_conflict(pod: Pod, runtime_class: RuntimeClass) -> str:
     return ""
 
 
-def with_runtime_class(pod: Pod, store: "Store") -> Pod:
+def with_runtime_class(pod: Pod, store: Store) -> Pod:
     """Return a pod with its RuntimeClass's overhead, node selector and tolerations."""
     runtime_class, spec = _get_class(pod, store), pod.spec
     if runtime_class is None:
@@ -76,7 +76,7 @@ def _class_name(pod: Pod) -> str:
     return str(pod.spec.rest.get("runtimeClassName") or "")
 
 
-def _get_class(pod: Pod, store: "Store") -> RuntimeClass | None:
+def _get_class(pod: Pod, store: Store) -> RuntimeClass | None:
     return store.get(RuntimeClass, _class_name(pod))
 
 

@@ -74,7 +74,7 @@ def validate_ip_families(service: Service) -> list[str]:
     ]
 
 
-def check_allocation(service: Service, store: "Store", key: str = "") -> str:
+def check_allocation(service: Service, store: Store, key: str = "") -> str:
     """Return the error message if a Service can't have the IP address or port that it requests.
 
     key: the Service's key if it already exists, so that it can keep its allocations.
@@ -101,7 +101,7 @@ def check_allocation(service: Service, store: "Store", key: str = "") -> str:
     return ""
 
 
-def check_health_check_port(service: Service, store: "Store", key: str = "") -> str:
+def check_health_check_port(service: Service, store: Store, key: str = "") -> str:
     """Return the error message if a Service can't have the healthCheckNodePort that it requests.
 
     It's allocated after the Service's node ports, and only once (allocHealthCheckNodePort in alloc.go).
@@ -135,7 +135,7 @@ def _free_ports(service: Service, allocated: set[int]) -> list[int]:
     return [port for port in NODE_PORTS if port not in allocated and port not in requested]
 
 
-def _check_ip_range(text: str, store: "Store") -> str:
+def _check_ip_range(text: str, store: Store) -> str:
     try:
         address = IPv4Address(text)
     except AddressValueError:
@@ -151,7 +151,7 @@ def _check_ip_range(text: str, store: "Store") -> str:
     return ""
 
 
-def _extra_cidrs(store: "Store") -> list[IPv4Network]:
+def _extra_cidrs(store: Store) -> list[IPv4Network]:
     """Return the ranges that users added with ServiceCIDR objects."""
     networks = []
     for each in store.list("ServiceCIDR"):
@@ -161,11 +161,11 @@ def _extra_cidrs(store: "Store") -> list[IPv4Network]:
     return networks
 
 
-def _is_ip_allocated(address: str, store: "Store", key: str = "") -> bool:
+def _is_ip_allocated(address: str, store: Store, key: str = "") -> bool:
     return any(each != key for each, _ in store.by(SERVICES_BY_ADDRESS, address))
 
 
-def _allocated_ports(store: "Store", key: str = "") -> set[int]:
+def _allocated_ports(store: Store, key: str = "") -> set[int]:
     exposed_services = store.by(SERVICES_BY_EXPOSURE, EXPOSED)
     return {
         port
@@ -175,7 +175,7 @@ def _allocated_ports(store: "Store", key: str = "") -> set[int]:
     }
 
 
-def allocate(service: Service, store: "Store", dice: Dice) -> Service:
+def allocate(service: Service, store: Store, dice: Dice) -> Service:
     """Return a Service with a cluster IP and node ports allocated where it requested none."""
     spec = service.spec
     if spec.type != "ExternalName" and not spec.cluster_ip:
@@ -192,14 +192,14 @@ def allocate(service: Service, store: "Store", dice: Dice) -> Service:
     return replace(service, spec=spec)
 
 
-def _pick_health_check_port(spec: ServiceSpec, store: "Store", dice: Dice) -> int:
+def _pick_health_check_port(spec: ServiceSpec, store: Store, dice: Dice) -> int:
     """Pick the node port on which a load balancer checks whether a node has the Service's pods."""
     allocated_ports = {port.node_port for port in spec.ports} | _allocated_ports(store)
     free_ports = [port for port in NODE_PORTS if port not in allocated_ports]
     return free_ports[dice.below(len(free_ports), "health check port", spec.cluster_ip)]
 
 
-def _pick_cluster_ip(store: "Store", dice: Dice, key: str) -> str:
+def _pick_cluster_ip(store: Store, dice: Dice, key: str) -> str:
     """Pick a free cluster IP from the dynamic band of the service CIDR."""
     attempt = 0
     while True:
@@ -210,7 +210,7 @@ def _pick_cluster_ip(store: "Store", dice: Dice, key: str) -> str:
         attempt += 1
 
 
-def _with_node_ports(service: Service, store: "Store", dice: Dice) -> tuple[ServicePort, ...]:
+def _with_node_ports(service: Service, store: Store, dice: Dice) -> tuple[ServicePort, ...]:
     """Assign a free node port to each port without one. `check_allocation` ensures there are enough."""
     free_ports = _free_ports(service, _allocated_ports(store))
     ports = []

@@ -37,9 +37,9 @@ class Size(NamedTuple):
     length: int = 0
     """Items of a list or entries of a map."""
     depth: int = 0
-    item: "Size | None" = None
+    item: Size | None = None
     """Bounds the items of a list, the keys of a map, and any map values that aren't in `fields`."""
-    fields: Mapping[str, "Size"] = {}
+    fields: Mapping[str, Size] = {}
 
     @property
     def bytes(self) -> int:

@@ -66,7 +66,7 @@ class Node:
 
     __slots__ = ("children", "height", "kind", "text")
 
-    def __init__(self, kind: str, text: str, *children: "Node") -> None:
+    def __init__(self, kind: str, text: str, *children: Node) -> None:
         self.kind, self.text, self.children = kind, text, children
         self.height: int = 1 + max((child.height for child in children), default=0)
         if self.height > RULE_DEPTH_MAX:

@@ -81,7 +81,7 @@ def touches_managed_fields(patch: Patch) -> bool:
     return patch.type in ("json", "merge", "strategic") and b"managedFields" in encode(patch.body)
 
 
-def with_sent_managers(obj: AnyObject, content: Json, calendar: "Calendar") -> AnyObject:
+def with_sent_managers(obj: AnyObject, content: Json, calendar: Calendar) -> AnyObject:
     """Return an object with the managedFields of a client's update. Missing or malformed ones are ignored."""
     entries = content["metadata"].get("managedFields")
     if entries in ([], [{}]):
@@ -99,7 +99,7 @@ def with_sent_managers(obj: AnyObject, content: Json, calendar: "Calendar") -> A
     return _with_managers(obj, sent_managers)
 
 
-def _parse_manager(entry: Any, calendar: "Calendar") -> ManagedFieldsEntry:
+def _parse_manager(entry: Any, calendar: Calendar) -> ManagedFieldsEntry:
     """Return an entry of managedFields. Raise ValueError if it's malformed."""
     if not isinstance(entry, dict) or not is_fields_v1(entry.get("fieldsV1")):
         raise ValueError("fieldsV1 is malformed")
@@ -115,8 +115,8 @@ def update_managers(
     new: AnyObject,
     old: AnyObject | None,
     write: Write,
-    calendar: "Calendar",
-    now: "Instant",
+    calendar: Calendar,
+    now: Instant,
 ) -> AnyObject | Refused:
     """Return an object with its field managers updated for a client's write, or an apply's conflicts."""
     patch = write.patch
@@ -187,7 +187,7 @@ def _without_fields(manager: ManagedFieldsEntry, removed: set[FieldPath]) -> Man
 
 
 def _managers_before_apply(
-    live: AnyObject, patch: Patch, values: dict[FieldPath, Any], now: "Instant"
+    live: AnyObject, patch: Patch, values: dict[FieldPath, Any], now: Instant
 ) -> Managers:
     """Return the managers that an apply starts from. A placeholder gets an untracked object's fields.
 
@@ -239,7 +239,7 @@ def _last_applied_fields(live: AnyObject, values: dict[FieldPath, Any]) -> set[F
     """Return the fields that still have the values that client-side `kubectl apply` gave them."""
     try:
         last = decode(live.metadata.annotations.get(LAST_APPLIED, "{}"), type=dict)
-    except (DecodeError, RecursionError):
+    except DecodeError, RecursionError:
         return set()
     if charge_for_size(last) > MANIFEST_DEPTH_MAX:
         return set()
@@ -329,7 +329,7 @@ def _sort_key(manager: ManagedFieldsEntry) -> tuple[str, int, str]:
     return manager.operation, manager.at // SECOND, manager.name
 
 
-def expose_managed_fields(obj: AnyObject, calendar: "Calendar") -> AnyObject:
+def expose_managed_fields(obj: AnyObject, calendar: Calendar) -> AnyObject:
     """Return an object whose JSON includes metadata.managedFields."""
     entries = [
         {

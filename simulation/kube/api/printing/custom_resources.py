@@ -48,7 +48,7 @@ def _find_column_values(content: Any, path: str) -> list[Any]:
     try:
         with use_budget(Budget(PRINTER_COLUMN_WORK_MAX)):
             return find_values(parse_jsonpath(path), content)
-    except (TemplateError, BudgetExceeded):
+    except TemplateError, BudgetExceeded:
         return []
 
 

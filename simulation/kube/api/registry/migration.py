@@ -29,7 +29,9 @@ def migrate_objects(objects: dict[str, dict[str, AnyObject]], calendar: Calendar
 
 def _decode_leniently(content: dict[str, Any], calendar: Calendar) -> AnyObject:
     """Decode an object, dropping its invalid fields. Objects of unsimulated kinds were never validated."""
-    minimal = {key: content[key] for key in ("apiVersion", "kind", "metadata") if key in content}
+    minimal: dict[str, Any] = {
+        key: content[key] for key in ("apiVersion", "kind", "metadata") if key in content
+    }
     for _ in range(INVALID_VALUES_MAX):
         try:
             return from_json(content, calendar)

@@ -134,7 +134,7 @@ def _set_replicas(
         merge = apply_json_patch if patch.type == "json" else apply_merge_patch
         content = patch.body if patch.type == "replace" else merge(scale, patch.body)
         replicas = (content.get("spec") or {}).get("replicas")
-    except (AttributeError, TypeError, ValueError):
+    except AttributeError, TypeError, ValueError:
         return Refused(422, "Invalid", REJECTED)
     replicas = 0 if replicas is None else replicas
     if type(replicas) is not int or replicas > INT32_MAX:

@@ -101,9 +101,13 @@ def _as_create(cluster: RegistryCluster, write: Write) -> Write | Refused:
         reason = f"uid mismatch: the provided object specified uid {uid}, and no existing object was found"
         return conflict(KINDS[kind].qualified_plural, write.object.metadata.name, reason)
     obj = run_within_budget(
-        lambda: check_typed_patch(kind, patch)
-        or decode_new_object(
-            cluster, kind, patch.body if patch.strict else drop_unknown_fields(kind, patch.body)[0]
+        lambda: (
+            check_typed_patch(kind, patch)
+            or decode_new_object(
+                cluster,
+                kind,
+                patch.body if patch.strict else drop_unknown_fields(kind, patch.body)[0],
+            )
         )
     )
     if isinstance(obj, Refused):

@@ -58,7 +58,7 @@ WORKLOADS = ("CronJob", "Deployment", "Job", "ReplicaSet", "ReplicationControlle
 
 
 def collect_warnings(
-    obj: AnyObject, store: "Store", calendar: "Calendar", before: AnyObject | None = None
+    obj: AnyObject, store: Store, calendar: Calendar, before: AnyObject | None = None
 ) -> tuple[str, ...]:
     """Return the warnings for writing an object. before: the object that it replaces."""
     kind = kind_of(obj)

@@ -5,12 +5,9 @@ new budget, and its result doesn't depend on who is advancing the lab.
 """
 
 from collections.abc import Callable
-from typing import TypeVar
 
 from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kube.store.writes import Refused
-
-T = TypeVar("T")
 
 TOO_COSTLY = Refused(
     413,
@@ -20,7 +17,7 @@ TOO_COSTLY = Refused(
 )
 
 
-def run_within_budget(step: Callable[[], T]) -> T | Refused:
+def run_within_budget[T](step: Callable[[], T]) -> T | Refused:
     """Return the result of a step, or a refusal if it costs too much. It must not change the store."""
     try:
         with use_budget(Budget()):

@@ -34,7 +34,7 @@ class CustomSchema(Record):
     schema: Json
 
 
-def handle_custom_schemas(cluster: "ApiCluster", request: ApiRequest) -> ApiResponse:
+def handle_custom_schemas(cluster: ApiCluster, request: ApiRequest) -> ApiResponse:
     """Return a line of JSON for each version of each custom kind.
 
     With the parameter `apiVersion`, return only that version's kinds, one in each part. Only then are the

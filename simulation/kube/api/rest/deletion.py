@@ -46,7 +46,7 @@ DELETION_WORK = 300
 
 
 def handle_delete(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | PendingWrites | Refused:
     """Delete one object."""
     options = parse_delete_options(request, request.json())
@@ -69,7 +69,7 @@ def _warnings(target: RequestInfo, options: DeleteOptions) -> tuple[str, ...]:
 
 
 def _render_deleted(
-    target: RequestInfo, render_object: Renderer, cluster: "ApiCluster", obj: AnyObject
+    target: RequestInfo, render_object: Renderer, cluster: ApiCluster, obj: AnyObject
 ) -> ApiResponse:
     info, meta = target.kind, obj.metadata
     if meta.deletion_timestamp is not None or info.kind in RETURNED_WHEN_DELETED:
@@ -80,7 +80,7 @@ def _render_deleted(
 
 
 def handle_delete_collection(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | PendingWrites | Refused:
     """Delete the objects that the selectors match, and respond with a list of them."""
     if target.kind.kind == "Namespace":
@@ -120,7 +120,7 @@ def handle_delete_collection(
 
 
 def _respond_to_collection(
-    list_response: ApiResponse, cluster: "ApiCluster", results: tuple[Result, ...]
+    list_response: ApiResponse, cluster: ApiCluster, results: tuple[Result, ...]
 ) -> ApiResponse:
     """Return the first error, or the list. An object that is already gone isn't an error."""
     errors = (each for each in map(error_for, results) if each is not None and each.code != 404)

@@ -91,7 +91,7 @@ def api_resource(info: KindInfo) -> Json:
     }
 
 
-def serve_discovery(cluster: "ApiCluster", server: str, request: ApiRequest) -> ApiResponse | None:
+def serve_discovery(cluster: ApiCluster, server: str, request: ApiRequest) -> ApiResponse | None:
     """Return the discovery document at a request's path, or None if there is none."""
     segments = request.path.strip("/").split("/")
     if segments == ["version"]:

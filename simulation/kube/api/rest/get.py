@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 
 def handle_read(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | Refused:
     """Return an object, or the next part of a list."""
     if "get" not in verbs_of(target.kind):
@@ -42,7 +42,7 @@ def handle_read(
 
 
 def handle_other_path(
-    cluster: "ApiCluster", server: str, request: ApiRequest
+    cluster: ApiCluster, server: str, request: ApiRequest
 ) -> ApiResponse | Refused:
     """Serve a path that doesn't name a resource."""
     if response := serve_discovery(cluster, server, request):
@@ -55,7 +55,7 @@ def handle_other_path(
 
 
 def _serve_object(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | Refused:
     version = version_to_read(cluster, server, target, request.param("resourceVersion"))
     if isinstance(version, Refused):
@@ -70,7 +70,7 @@ def _serve_object(
     return object_response(cluster, request, target, obj)
 
 
-def _custom_version_warnings(cluster: "ApiCluster", target: RequestInfo) -> list[str]:
+def _custom_version_warnings(cluster: ApiCluster, target: RequestInfo) -> list[str]:
     """Return the warning for a version that its CustomResourceDefinition marks as deprecated."""
     info = target.kind
     crd = (

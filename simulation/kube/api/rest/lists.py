@@ -54,7 +54,7 @@ class _Position(Record, omit_defaults=True):
 
 
 def serve_list(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | Refused:
     """Return the next part of a list."""
     selector = selector_of(request, target)
@@ -99,7 +99,7 @@ def continue_at_latest(token: str) -> str:
 
 
 def _build_part(
-    cluster: "ApiCluster",
+    cluster: ApiCluster,
     request: ApiRequest,
     target: RequestInfo,
     selector: Selector,
@@ -137,7 +137,7 @@ def _list_prefix(request: ApiRequest, target: RequestInfo, metadata: Json) -> by
 
 
 def _start_position(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> _Position | Refused:
     """Return where the requested page starts."""
     if error := _check_options(request):
@@ -187,5 +187,5 @@ def _page_limit(request: ApiRequest) -> int:
 def _decode_position(token: str) -> _Position | Refused:
     try:
         return msgspec.json.decode(base64.urlsafe_b64decode(f"{token}=="), type=_Position)
-    except (ValueError, msgspec.DecodeError, RecursionError):
+    except ValueError, msgspec.DecodeError, RecursionError:
         return bad_request("invalid continue token: continue key is not valid")

@@ -23,7 +23,7 @@ METRICS_PATH = re.compile(
 )
 
 
-def serve_metrics(cluster: "ApiCluster", request: ApiRequest) -> ApiResponse | Refused:
+def serve_metrics(cluster: ApiCluster, request: ApiRequest) -> ApiResponse | Refused:
     """Return the metrics at a path, or 404 if it isn't a metrics path."""
     match = METRICS_PATH.fullmatch(request.path)
     if match is None:

@@ -27,7 +27,7 @@ OVERRIDABLE_KINDS = ("Endpoints", "ResourceQuota")
 
 
 def handle_write(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | PendingWrites | Refused:
     """Handle a write to an object or a collection."""
     info, method = target.kind, request.method
@@ -53,7 +53,7 @@ def handle_write(
     return handle_update(cluster, server, request, target)
 
 
-def is_generated(cluster: "ApiCluster", kind: str, key: str, verb: str) -> bool:
+def is_generated(cluster: ApiCluster, kind: str, key: str, verb: str) -> bool:
     """Return whether an object is computed on read and can't be the target of this verb."""
     if kind not in VIRTUAL_KINDS or cluster.store.get(kind, key):
         return False
@@ -61,7 +61,7 @@ def is_generated(cluster: "ApiCluster", kind: str, key: str, verb: str) -> bool:
 
 
 def _handle_create(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | PendingWrites | Refused:
     options = parse_write_options(request)
     if isinstance(options, Refused):
@@ -82,7 +82,7 @@ def _handle_create(
 
 
 def decode_post(
-    cluster: "ApiCluster", target: RequestInfo, body: Any, field_validation: str
+    cluster: ApiCluster, target: RequestInfo, body: Any, field_validation: str
 ) -> tuple[AnyObject, tuple[str, ...]] | Refused:
     """Return the object that a POST creates and the warnings about its fields, or the error."""
     content = _check_manifest(target, body)
@@ -99,7 +99,7 @@ def decode_post(
 
 
 def handle_update(
-    cluster: "ApiCluster",
+    cluster: ApiCluster,
     server: str,
     request: ApiRequest,
     target: RequestInfo,

@@ -60,7 +60,7 @@ class _EncodedObjects:
 _CACHE = _EncodedObjects()
 
 
-def object_json(cluster: "ApiCluster", obj: AnyObject, target: RequestInfo) -> Json:
+def object_json(cluster: ApiCluster, obj: AnyObject, target: RequestInfo) -> Json:
     """Return an object in the version that a request names, with its managedFields.
 
     The result shares nested values with the stored object, so copy them before you change them.
@@ -71,7 +71,7 @@ def object_json(cluster: "ApiCluster", obj: AnyObject, target: RequestInfo) -> J
     return {"kind": content["kind"], **content, "apiVersion": version}
 
 
-def encode_object(cluster: "ApiCluster", obj: AnyObject, target: RequestInfo) -> bytes:
+def encode_object(cluster: ApiCluster, obj: AnyObject, target: RequestInfo) -> bytes:
     """Return `object_json` as one line without a newline. It starts with kind and apiVersion."""
     packed = msgspec.msgpack.encode((obj, _api_version(obj, target), cluster.calendar.unix_of(0)))
     charge(len(packed) // PACKED_BYTES_PER_WORK)
@@ -84,7 +84,7 @@ def encode_object(cluster: "ApiCluster", obj: AnyObject, target: RequestInfo) ->
 
 
 def encode_list_item(
-    cluster: "ApiCluster", request: ApiRequest, target: RequestInfo, obj: AnyObject
+    cluster: ApiCluster, request: ApiRequest, target: RequestInfo, obj: AnyObject
 ) -> bytes:
     """Return an object as an item of a list, or as a row of a Table."""
     if request.accept_as == TABLE:
@@ -97,7 +97,7 @@ def encode_list_item(
 
 
 def render_object(
-    cluster: "ApiCluster",
+    cluster: ApiCluster,
     request: ApiRequest,
     target: RequestInfo,
     obj: AnyObject,
@@ -124,7 +124,7 @@ def render_object(
 
 
 def object_response(
-    cluster: "ApiCluster",
+    cluster: ApiCluster,
     request: ApiRequest,
     target: RequestInfo,
     obj: AnyObject,
@@ -172,7 +172,7 @@ def column_definitions(kind: str) -> list[Json]:
 
 
 def _table_row(
-    cluster: "ApiCluster", request: ApiRequest, target: RequestInfo, obj: AnyObject
+    cluster: ApiCluster, request: ApiRequest, target: RequestInfo, obj: AnyObject
 ) -> Json:
     charge(ROW_WORK)
     row: Json = {"cells": table_row(obj, cluster.now, cluster.calendar, wide=True), "object": None}
@@ -183,7 +183,7 @@ def _table_row(
     return row
 
 
-def _encode_metadata(cluster: "ApiCluster", obj: AnyObject, target: RequestInfo) -> bytes:
+def _encode_metadata(cluster: ApiCluster, obj: AnyObject, target: RequestInfo) -> bytes:
     metadata_only = Unsimulated(obj.metadata, obj.api_version, {}, kind_of(obj))
     # Conversion would add empty fields, so this keeps the stored version.
     storage_target = msgspec.structs.replace(target, kind=KINDS[target.kind.kind])

@@ -40,7 +40,7 @@ class Outbox:
         """Return whether there is a response to take."""
         return id in self._ready
 
-    def take(self, cluster: "ApiCluster", id: str) -> ApiResponse:
+    def take(self, cluster: ApiCluster, id: str) -> ApiResponse:
         """Remove and return a response that is ready."""
         respond, results = self._ready.pop(id)
         return respond(cluster, results)

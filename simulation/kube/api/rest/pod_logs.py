@@ -41,7 +41,7 @@ class Cursor(Record, array_like=True):
 
 
 def handle_logs(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | Refused:
     """Return a container's log, or the next part of it."""
     options = _parse_options(cluster, request, target)
@@ -69,7 +69,7 @@ def handle_logs(
 
 
 def find_container(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> tuple[Pod, str] | Refused:
     """Return the pod and the name of the container that a log or exec request is for."""
     if refused := check_available(cluster, server):
@@ -89,7 +89,7 @@ def find_container(
 
 
 def _parse_options(
-    cluster: "ApiCluster", request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, request: ApiRequest, target: RequestInfo
 ) -> LogOptions | Refused:
     numbers: dict[str, int] = {}
     causes = []
@@ -119,7 +119,7 @@ def _parse_options(
     return LogOptions(since, tail, request.bool_param("timestamps"), limit)
 
 
-def _follow(cluster: "ApiCluster", cursor: Cursor, options: LogOptions) -> ApiResponse:
+def _follow(cluster: ApiCluster, cursor: Cursor, options: LogOptions) -> ApiResponse:
     silent_since = check_connection(cluster, cursor.server, cursor.silent_since)
     if silent_since is None:
         return _stream_response(b"", None)

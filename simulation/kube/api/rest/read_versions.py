@@ -20,7 +20,7 @@ CACHE_NOT_READY = Refused(429, "TooManyRequests", "storage is (re)initializing")
 
 
 def version_to_read(
-    cluster: "ApiCluster", server: str, target: RequestInfo, requested: str, is_exact: bool = False
+    cluster: ApiCluster, server: str, target: RequestInfo, requested: str, is_exact: bool = False
 ) -> int | Refused | None:
     """Return the version to serve a read from. None means the latest.
 

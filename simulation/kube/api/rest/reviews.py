@@ -84,7 +84,7 @@ def is_review(request: ApiRequest) -> bool:
     return (group, plural) in KINDS_BY_RESOURCE
 
 
-def handle_review(cluster: "ApiCluster", server: str, request: ApiRequest) -> ApiResponse:
+def handle_review(cluster: ApiCluster, server: str, request: ApiRequest) -> ApiResponse:
     """Authorize and evaluate a review. An API server does this from its caches, so it needs no quorum."""
     path = REVIEW_PATH.fullmatch(request.path)
     assert path is not None
@@ -96,7 +96,7 @@ def handle_review(cluster: "ApiCluster", server: str, request: ApiRequest) -> Ap
     return json_response(outcome, 201)
 
 
-def self_subject_review(cluster: "ApiCluster", user: Requester) -> Json:
+def self_subject_review(cluster: ApiCluster, user: Requester) -> Json:
     """Return the SelfSubjectReview that tells a user who they are."""
     return {
         "apiVersion": f"{AUTHENTICATION}/v1",
@@ -111,7 +111,7 @@ def _user_info(user: Requester) -> Json:
 
 
 def _evaluate_review(
-    cluster: "ApiCluster", request: ApiRequest, attributes: RequestAttributes
+    cluster: ApiCluster, request: ApiRequest, attributes: RequestAttributes
 ) -> Json | Refused:
     info, user = KINDS_BY_RESOURCE[attributes.group, attributes.resource], request.user or LEARNER
     if info.namespaced != bool(attributes.namespace):
@@ -184,7 +184,7 @@ def _decision(is_allowed: bool, reason: str) -> Json:
 
 
 def _review_self_access(
-    cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec
+    cluster: ApiCluster, request: ApiRequest, spec: ReviewSpec
 ) -> Json | Refused:
     attributes = _reviewed_attributes(spec)
     if isinstance(attributes, Refused):
@@ -199,7 +199,7 @@ def _review_self_access(
 
 
 def _review_subject_access(
-    cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec
+    cluster: ApiCluster, request: ApiRequest, spec: ReviewSpec
 ) -> Json | Refused:
     attributes = _reviewed_attributes(spec)
     if isinstance(attributes, Refused):
@@ -211,7 +211,7 @@ def _review_subject_access(
 
 
 def _review_self_rules(
-    cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec
+    cluster: ApiCluster, request: ApiRequest, spec: ReviewSpec
 ) -> Json | Refused:
     if not spec.namespace:
         return bad_request("no namespace on request")
@@ -232,7 +232,7 @@ def _restrict_to_reads(rule: PolicyRule) -> PolicyRule:
     return {**rule, "verbs": [each for each in READ_VERBS if each in verbs or ANY in verbs]}
 
 
-def _review_token(cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec) -> Json | Refused:
+def _review_token(cluster: ApiCluster, request: ApiRequest, spec: ReviewSpec) -> Json | Refused:
     if not spec.token:
         return bad_request("token is required for TokenReview in authentication")
     audiences = spec.audiences or (ISSUER,)
@@ -247,7 +247,7 @@ def _review_token(cluster: "ApiCluster", request: ApiRequest, spec: ReviewSpec) 
     }
 
 
-EVALUATORS: dict[str, Callable[["ApiCluster", ApiRequest, ReviewSpec], Json | Refused]] = {
+EVALUATORS: dict[str, Callable[[ApiCluster, ApiRequest, ReviewSpec], Json | Refused]] = {
     "LocalSubjectAccessReview": _review_subject_access,
     "SelfSubjectAccessReview": _review_self_access,
     "SelfSubjectRulesReview": _review_self_rules,

@@ -46,7 +46,7 @@ UNSUPPORTED_SUBRESOURCES = {
 
 
 def handle(
-    cluster: "ApiCluster", request: ApiRequest, server: str = ""
+    cluster: ApiCluster, request: ApiRequest, server: str = ""
 ) -> ApiResponse | PendingWrites:
     """Handle a request on an API server. By default, the load balancer chooses the server."""
     if request.accept_as == custom_schemas.CUSTOM_SCHEMAS:
@@ -89,7 +89,7 @@ def attributes_of(request: ApiRequest, target: RequestInfo | None) -> RequestAtt
 
 
 def authorize(
-    cluster: "ApiCluster", request: ApiRequest, attributes: RequestAttributes
+    cluster: ApiCluster, request: ApiRequest, attributes: RequestAttributes
 ) -> Refused | None:
     """Return a Forbidden error if the client or its user may not make the request."""
     if request.read_only and attributes.verb not in ("get", "list", "watch"):
@@ -98,7 +98,7 @@ def authorize(
 
 
 def _route(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo, verb: str
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo, verb: str
 ) -> ApiResponse | PendingWrites | Refused:
     if request.method != "GET" and request.method not in WRITE_VERBS:
         return METHOD_NOT_ALLOWED

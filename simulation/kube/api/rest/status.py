@@ -31,7 +31,7 @@ def unsupported(message: str) -> Refused:
     return bad_request(message)
 
 
-def check_available(cluster: "ApiCluster", server: str) -> Refused | None:
+def check_available(cluster: ApiCluster, server: str) -> Refused | None:
     """Return the error that a consistent read gets if there is no API server or no etcd quorum."""
     if not server:
         return NO_SERVER

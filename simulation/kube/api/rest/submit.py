@@ -45,13 +45,13 @@ def object_renderer(request: ApiRequest, target: RequestInfo, code: int = 200) -
 
 
 def _render_object(
-    request: ApiRequest, target: RequestInfo, code: int, cluster: "ApiCluster", obj: AnyObject
+    request: ApiRequest, target: RequestInfo, code: int, cluster: ApiCluster, obj: AnyObject
 ) -> ApiResponse:
     return object_response(cluster, request, target, obj, code)
 
 
 def submit(
-    cluster: "ApiCluster",
+    cluster: ApiCluster,
     server: str,
     write: Write,
     render: Renderer,
@@ -79,7 +79,7 @@ def _respond(
     attributes: RequestAttributes,
     render: Renderer,
     warnings: tuple[str, ...],
-    cluster: "ApiCluster",
+    cluster: ApiCluster,
     results: tuple[Result, ...],
 ) -> ApiResponse:
     (result,) = results

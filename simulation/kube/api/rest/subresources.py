@@ -64,7 +64,7 @@ class TokenRequest(Record):
 
 
 def handle_subresource(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> Outcome:
     """Handle any request for a subresource."""
     subresource = subresources_of(target.kind).get(target.subresource)
@@ -81,7 +81,7 @@ def handle_subresource(
 
 
 def handle_bindings(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> Outcome:
     """Handle a request to /api/v1/namespaces/NAME/bindings, where only the body names the pod."""
     if request.method != "POST" or target.name or not target.namespace:
@@ -89,7 +89,7 @@ def handle_bindings(
     return _bind(cluster, server, request, replace(target, kind=KINDS["Pod"], subresource=BINDING))
 
 
-def _get(cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo) -> Outcome:
+def _get(cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo) -> Outcome:
     if refused := check_response_format(request) or check_available(cluster, server):
         return refused
     obj = lookup_object(cluster, target.kind.kind, target.namespace, target.name)
@@ -99,7 +99,7 @@ def _get(cluster: "ApiCluster", server: str, request: ApiRequest, target: Reques
 
 
 def _render(
-    request: ApiRequest, target: RequestInfo, cluster: "ApiCluster", obj: AnyObject
+    request: ApiRequest, target: RequestInfo, cluster: ApiCluster, obj: AnyObject
 ) -> ApiResponse:
     view = subresource_view(obj, target.subresource)
     if isinstance(view, Refused):
@@ -107,7 +107,7 @@ def _render(
     return object_response(cluster, request, target, view)
 
 
-def _render_created(cluster: "ApiCluster", obj: AnyObject) -> ApiResponse:
+def _render_created(cluster: ApiCluster, obj: AnyObject) -> ApiResponse:
     return success_response({}, 201)
 
 
@@ -120,7 +120,7 @@ def _check_identity(meta: Metadata, target: RequestInfo, kind: str) -> Refused |
     return None
 
 
-def _bind(cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo) -> Outcome:
+def _bind(cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo) -> Outcome:
     options = parse_write_options(request)
     if isinstance(options, Refused):
         return options
@@ -138,7 +138,7 @@ def _bind(cluster: "ApiCluster", server: str, request: ApiRequest, target: Reque
     return submit(cluster, server, write, _render_created, options.is_dry_run)
 
 
-def _evict(cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo) -> Outcome:
+def _evict(cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo) -> Outcome:
     eviction = decode_body(request, "Eviction", Eviction)
     if isinstance(eviction, Refused):
         return eviction
@@ -151,7 +151,7 @@ def _evict(cluster: "ApiCluster", server: str, request: ApiRequest, target: Requ
 
 
 def _create_token(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> Outcome:
     if refused := check_available(cluster, server):
         return refused

@@ -1,6 +1,6 @@
 """Decoding for request bodies that are never stored, such as a Binding or a review."""
 
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -9,8 +9,6 @@ from simulation.kernel.records import Record
 from simulation.kube.api.rest.messages import ApiRequest
 from simulation.kube.api.rest.status import bad_request
 from simulation.kube.store.writes import Refused
-
-T = TypeVar("T")
 
 
 class Metadata(Record, rename="camel"):
@@ -22,7 +20,7 @@ class Metadata(Record, rename="camel"):
     annotations: dict[str, str] = {}
 
 
-def decode_body(request: ApiRequest, kind: str, struct: type[T]) -> T | Refused:
+def decode_body[T](request: ApiRequest, kind: str, struct: type[T]) -> T | Refused:
     """Return a request's body as a struct, or the error. Unknown fields and nulls are ignored."""
     content = request.json()
     charge_value(content)

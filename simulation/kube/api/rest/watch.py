@@ -63,7 +63,7 @@ _CURSOR_DECODER = msgspec.json.Decoder(Cursor)
 
 
 def handle_watch(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | Refused:
     """Return the next part of a watch."""
     if not request.cursor:
@@ -82,7 +82,7 @@ def handle_watch(
         return error.refused
 
 
-def finish_removed_kind(cluster: "ApiCluster", request: ApiRequest) -> ApiResponse | Refused:
+def finish_removed_kind(cluster: ApiCluster, request: ApiRequest) -> ApiResponse | Refused:
     """Return the next part of a watch whose CRD was deleted. The watch ends after its remaining events."""
     cursor, defined = _CURSOR_DECODER.decode(request.cursor), KINDS.custom
     # The remaining events can only be rendered with the definitions that the watch last saw.
@@ -99,7 +99,7 @@ def finish_removed_kind(cluster: "ApiCluster", request: ApiRequest) -> ApiRespon
 
 
 def _start(
-    cluster: "ApiCluster", server: str, request: ApiRequest, target: RequestInfo
+    cluster: ApiCluster, server: str, request: ApiRequest, target: RequestInfo
 ) -> ApiResponse | Refused:
     """Validate a watch and return its first part.
 
@@ -148,7 +148,7 @@ class _PartWriter:
     """Collects the events of one part, and moves the cursor past them."""
 
     def __init__(
-        self, cluster: "ApiCluster", request: ApiRequest, target: RequestInfo, cursor: Cursor
+        self, cluster: ApiCluster, request: ApiRequest, target: RequestInfo, cursor: Cursor
     ) -> None:
         self._cluster, self._request, self._target = cluster, request, target
         self._history = watched_history(cluster, target.kind.kind)
@@ -244,7 +244,7 @@ def _events(
             yield version, "DELETED", with_version(old, version)
 
 
-def _bookmark_period(cluster: "ApiCluster") -> int:
+def _bookmark_period(cluster: ApiCluster) -> int:
     return cluster.now // MINUTE + cluster.store.version // BOOKMARK_VERSIONS
 
 

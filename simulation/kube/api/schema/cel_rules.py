@@ -234,7 +234,7 @@ class _Validator:
                     f"{_describe_error(error)} evaluating rule: {message or text}",
                 )
             ]
-        except (RuntimeError, TypeError, ValueError):
+        except RuntimeError, TypeError, ValueError:
             # The library lacks an overload that Kubernetes may have.
             return []
         failure = self._message(rule, variables) or message or f"failed rule: {text}"
@@ -257,7 +257,7 @@ class _Validator:
             raise _StopValidation(
                 f"{CALL_LIMIT_MESSAGE} messageExpression: {format_value(source)}"
             ) from None
-        except (LookupError, ArithmeticError, RuntimeError, TypeError, ValueError):
+        except LookupError, ArithmeticError, RuntimeError, TypeError, ValueError:
             return ""
         is_usable = isinstance(message, str) and len(message) <= RULE_MESSAGE_CHARACTERS_MAX
         return str(message).strip() if is_usable else ""

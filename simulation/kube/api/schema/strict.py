@@ -218,7 +218,7 @@ def _format_go_number(value: int | float) -> str:
 def _check_quantity(path: str, value: Any) -> ErrorList:
     try:
         quantities.parse_quantity(value if not isinstance(value, bool | list | dict) else "?")
-    except (ValueError, ArithmeticError):
+    except ValueError, ArithmeticError:
         return [
             (
                 path,

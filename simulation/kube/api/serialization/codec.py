@@ -264,7 +264,7 @@ def _decode_time(value: str | int, path: str, calendar: Calendar) -> int:
         instant = calendar.instant_of(value) if isinstance(value, str) else value
         # A time that can't be printed would break every later read of the object.
         calendar.rfc3339(instant)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise DecodeError(path, f"invalid time {value!r}") from None
     return instant
 

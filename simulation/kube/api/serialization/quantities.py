@@ -41,5 +41,5 @@ def _canonicalize_quantity(value: Any) -> Any:
         return value
     try:
         return quantities.canonicalize(value)
-    except (ValueError, ArithmeticError):
+    except ValueError, ArithmeticError:
         return value

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Hashable, Iterable, Iterator
-from typing import Any, TypeVar
+from typing import Any
 
 from simulation.kernel.records import Json
 from simulation.kube.objects.field_errors import (
@@ -14,7 +14,6 @@ from simulation.kube.objects.field_errors import (
     validate_enum,
 )
 
-T = TypeVar("T", bound=Hashable)
 Check = Callable[[str, Any], ErrorList]
 
 URL_PATH = r"[A-Za-z0-9/\-._~%!$&'()*+,;=:]+"
@@ -61,7 +60,7 @@ def one_of(*allowed: str) -> Check:
     return lambda path, value: validate_enum(path, value, allowed)
 
 
-def find_duplicates(values: Iterable[T]) -> Iterator[tuple[int, T]]:
+def find_duplicates[T: Hashable](values: Iterable[T]) -> Iterator[tuple[int, T]]:
     """Yield the index and value of each item that equals an earlier one."""
     seen: set[T] = set()
     for index, value in enumerate(values):

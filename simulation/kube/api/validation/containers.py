@@ -371,7 +371,7 @@ def _validate_whole_pages(path: str, name: str, value: Any) -> ErrorList:
         size = quantities.parse_quantity(name.removeprefix("hugepages-"))
         if size > 0 and quantities.parse_quantity(value) % size == 0:
             return []
-    except (ValueError, ArithmeticError):
+    except ValueError, ArithmeticError:
         pass
     amount = quantities.canonicalize(value)
     return [invalid_value(path, amount, f"{amount} is not positive integer multiple of {name}")]

@@ -107,8 +107,8 @@ def _trim_common_ends(
     """Return both sequences without their common prefix and suffix."""
     min_length = min(len(old), len(new))
     # `compress(count(), flags)` yields the index of each true flag.
-    start = next(compress(count(), map(is_not, old, new)), min_length)
-    suffix_mismatches = map(is_not, reversed(old), reversed(new))
+    start = next(compress(count(), map(is_not, old, new, strict=False)), min_length)
+    suffix_mismatches = map(is_not, reversed(old), reversed(new), strict=False)
     end = min(next(compress(count(), suffix_mismatches), min_length), min_length - start)
     return old[start : len(old) - end], new[start : len(new) - end]
 

@@ -7,7 +7,6 @@ controllers by a label that their selector requires. Follows pkg/controller/cont
 """
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
 
 from msgspec.structs import replace
 
@@ -29,9 +28,7 @@ ORPHAN_KEY_PREFIX = "orphan "
 OWNER_FIELDS = ("metadata.owner_references",)
 
 Dependent = Pod | ReplicaSet
-C = TypeVar("C", bound=Owner)
 """A kind of controller."""
-D = TypeVar("D", bound=Dependent)
 """A kind of dependent."""
 
 
@@ -67,7 +64,9 @@ def _may_be_adopted(change: Change) -> bool:
     return old is None or bool(owner_uid(old)) or old.metadata.labels != new.metadata.labels
 
 
-def find_adopters(key: str, view: View, dependent: type[D], index: Index[C]) -> tuple[str, ...]:
+def find_adopters[D: Dependent, C: Owner](
+    key: str, view: View, dependent: type[D], index: Index[C]
+) -> tuple[str, ...]:
     """Return the keys of the controllers whose selectors match the orphan with this key."""
     orphan = view.get(dependent, key.removeprefix(ORPHAN_KEY_PREFIX))
     if orphan is None or owner_uid(orphan) or orphan.metadata.deletion_timestamp is not None:
@@ -82,7 +81,7 @@ def find_adopters(key: str, view: View, dependent: type[D], index: Index[C]) -> 
     )
 
 
-def claim_dependents(
+def claim_dependents[D: Dependent](
     owner: Owner, view: View, index: Index[D], can_claim: Callable[[D], bool] = lambda each: True
 ) -> tuple[list[D], tuple[Write, ...]]:
     """Return the dependents that an owner now controls, and the patches that release and adopt them.

@@ -87,7 +87,7 @@ class HeartbeatsCluster(CoreCluster, Protocol):
 class ProbeTimestamps(Mapping[str, Instant]):
     """Maps each node to when the controller last saw a renewal. Values are computed on access."""
 
-    def __init__(self, heartbeats: "Heartbeats", cluster: CoreCluster) -> None:
+    def __init__(self, heartbeats: Heartbeats, cluster: CoreCluster) -> None:
         self._heartbeats, self._cluster = heartbeats, cluster
 
     def __getitem__(self, node: str) -> Instant:

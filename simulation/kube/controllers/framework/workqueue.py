@@ -6,8 +6,6 @@ write is still waiting for a response. Each key remembers the oldest change that
 cause of its next sync. A key for a whole namespace remembers every change, because each write has its own cause.
 """
 
-from typing import TypeVar
-
 import msgspec
 
 from simulation.kernel.records import State
@@ -22,7 +20,6 @@ NAMESPACE_KEY_PREFIX = "namespace:"
 """Prefix of the queue key that syncs all of a controller's objects in a namespace where a pod changed."""
 
 
-T = TypeVar("T")
 Note = tuple[int, ...]
 """Timestamps or counts that a controller remembers between syncs."""
 
@@ -114,7 +111,7 @@ class QueueState(State):
         return min(INITIAL_BACKOFF << min(failures, 20), REQUEUE_BACKOFF_MAX)
 
 
-def _update(stored: dict[str, T], new: dict[str, T | None]) -> None:
+def _update[T](stored: dict[str, T], new: dict[str, T | None]) -> None:
     for key, value in new.items():
         if value is None:
             stored.pop(key, None)

@@ -86,7 +86,7 @@ def read_certificate(text: str) -> Certificate | None:
         return _describe(
             x509.parse_certificate(_decode_pem_block(text, "certificate", "CERTIFICATE"))
         )
-    except (KeyPairError, ValueError):
+    except KeyPairError, ValueError:
         return None
 
 

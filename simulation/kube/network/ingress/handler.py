@@ -308,7 +308,7 @@ def _canary_by_header(canary: Canary, request: ProxyRequest) -> bool | None:
     if canary.header_pattern:
         try:
             groups = search(canary.header_pattern, value).groups
-        except (InvalidPattern, UnsupportedPattern):
+        except InvalidPattern, UnsupportedPattern:
             return False
         return True if groups else None
     return {"always": True, "never": False}.get(value)

@@ -113,7 +113,7 @@ def matches_regex(pattern: str, text: str) -> bool:
     """Return whether a whole text matches. An invalid expression matches nothing."""
     try:
         return search(f"^(?:{pattern})$", text).groups is not None
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         return False
 
 

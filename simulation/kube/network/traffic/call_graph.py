@@ -80,7 +80,7 @@ class RequestNode:
     failure: Reply | None = None
     """The result for the requests that fail."""
     ok_share: int = FULL_SHARE
-    calls: "list[tuple[CallNode, int]]" = field(default_factory=list)
+    calls: list[tuple[CallNode, int]] = field(default_factory=list)
     """The calls that the pod makes, each with the share of requests that trigger it."""
     rate: MilliRate = 0
     latency_ms: Duration = 0

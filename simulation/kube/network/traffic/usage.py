@@ -69,7 +69,7 @@ class CpuPlan:
     """What some demand needs of each pod and node, and what the pods on crowded nodes can get."""
 
     def __init__(
-        self, cluster: NetworkCluster, demand: Demand, earlier: "CpuPlan | None" = None
+        self, cluster: NetworkCluster, demand: Demand, earlier: CpuPlan | None = None
     ) -> None:
         self.cluster, self.demand = cluster, demand
         self.servers: dict[str, Server] = earlier.servers if earlier else {}

@@ -27,7 +27,7 @@ def apply_overrides(call: ParsedCommand, content: dict[str, Any]) -> dict[str, A
             patched = apply_merge_patch(content, patch)
     except ValueError as problem:
         raise CommandError(f"error: invalid --overrides: {problem}") from None
-    except (AttributeError, KeyError, TypeError):
+    except AttributeError, KeyError, TypeError:
         raise CommandError(f"error: invalid --overrides: not a {patch_type} patch") from None
     if not isinstance(patched, dict) or patched.get("kind") != content["kind"]:
         raise CommandError(f"error: --overrides must leave a {content['kind']}")

@@ -38,7 +38,7 @@ class Field(Record):
         """The description from Kubernetes, if there is one."""
         return str(self.schema.get("description", ""))
 
-    def subfields(self) -> dict[str, "Field"]:
+    def subfields(self) -> dict[str, Field]:
         """Return the fields of this field's struct type, sorted by name."""
         definition = load_definitions().get(self.struct_name, {})
         owner, required = unqualified(self.struct_name), definition.get("required", ())

@@ -44,7 +44,11 @@ def df(node: ServiceHost, words: list[str]) -> Output:
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     text = ""
     for name, *numbers, mount_point in rows:
-        cells = (name.ljust(widths[0]), *map(str.rjust, numbers, widths[1:5]), mount_point)
+        cells = (
+            name.ljust(widths[0]),
+            *map(str.rjust, numbers, widths[1:5], strict=False),
+            mount_point,
+        )
         text += " ".join(cells) + "\n"
     return Output(text)
 

@@ -106,7 +106,7 @@ def openssl(
         return VERBS[verb](world, args, number)
     except CommandError:
         raise
-    except (IndexError, KeyError, OverflowError, ValueError):
+    except IndexError, KeyError, OverflowError, ValueError:
         # A field's value is out of range, or the input isn't valid DER.
         return Output("", message("openssl-invalid-value", command=verb) + "\n", 1)
 

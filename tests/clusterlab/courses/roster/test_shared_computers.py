@@ -21,7 +21,7 @@ def student():
 
 @pytest.fixture
 def mail(settings, mailoutbox, clock):
-    settings.EMAIL_HOST = "mail.test"
+    settings.MAIL_SERVER = settings.MAIL_SERVER | {"host": "mail.test"}
     return mailoutbox
 
 

@@ -42,7 +42,7 @@ def command(name: str, path: Path) -> str:
     return output.getvalue()
 
 
-def connect(folder: Path) -> "closing[sqlite3.Connection]":
+def connect(folder: Path) -> closing[sqlite3.Connection]:
     return closing(sqlite3.connect(folder / DATABASE, isolation_level=None))
 
 

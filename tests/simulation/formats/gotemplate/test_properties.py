@@ -54,7 +54,7 @@ def test_a_damaged_template_gives_output_or_an_error_on_one_of_its_lines(seed):
             assert 1 <= error.line <= text.count("\n") + 1, text
         except ExecError as error:
             assert 1 <= int(str(error).split(":")[2]) <= text.count("\n") + 1, text
-        except (TemplateError, BudgetExceeded):
+        except TemplateError, BudgetExceeded:
             pass
 
 

@@ -28,7 +28,7 @@ def is_authenticated(users: Mapping[str, str], header: str) -> bool:
         return False
     try:
         name, _, password = base64.b64decode(credentials).decode(errors="replace").partition(":")
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         return False
     password_hash = users.get(name)
     return password_hash is not None and _verify_password(

@@ -289,5 +289,5 @@ def decode_secret_value(encoded: str) -> str:
     """Decode one of a Secret's values. Invalid base64 gives an empty string."""
     try:
         return base64.b64decode(encoded).decode(errors="replace")
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         return ""

@@ -22,7 +22,7 @@ def matches_path(path: str, request: str) -> bool:
     """Return whether a request path matches a regular expression. An invalid expression matches nothing."""
     try:
         return search(f"^{path}", request, ignore_case=True).groups is not None
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         return False
 
 
@@ -30,7 +30,7 @@ def rewrite_path(path: str, target: str, request: str, variables: dict[str, str]
     """Return the path that is sent to the endpoint, like nginx's `rewrite "(?i)PATH" TARGET break`."""
     try:
         groups = search(path, request, ignore_case=True).groups
-    except (InvalidPattern, UnsupportedPattern):
+    except InvalidPattern, UnsupportedPattern:
         return request
     if groups is None:
         return request
