@@ -5,7 +5,6 @@ from collections.abc import Iterator
 import pytest
 
 from tests.support.coach_cases import (
-    BACKUP,
     CORRECT_CHANGES,
     FAILED_TESTS,
     MISTAKES,
@@ -74,8 +73,8 @@ def test_a_fix_that_uncovers_the_next_fault_is_not_offered_for_undo(call, fix) -
 
 
 def test_an_error_gives_way_to_a_reminder_once_the_file_is_edited(call) -> None:
-    step = play(call, 9, CHALLENGE, [Edit("app.yaml", "", BACKUP)])
-    step.leave_unapplied("app.yaml")
+    step = play(call, 9, "mount", [Edit("deployment.yaml", "", "                - name: files\n")])
+    step.leave_unapplied("deployment.yaml")
 
     assert step.message["tone"] == "progress"
     assert "aren’t in the cluster yet" in step.message["symptom"]
