@@ -95,7 +95,7 @@ services:
     command: nice -n 19 celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q heavy -n heavy@%h -l WARNING
   beat:
     <<: *app
-    command: celery -A clusterlab beat --schedule /tmp/beat --pidfile= -l WARNING
+    command: celery -A clusterlab beat --pidfile= -l WARNING
   redis:
     image: valkey/valkey:9
     command: valkey-server --save "" --appendonly no --maxmemory 512mb --maxmemory-policy noeviction

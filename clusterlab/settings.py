@@ -299,6 +299,8 @@ CELERY_WORKER_PREFETCH_MULTIPLIER = 1
 CELERY_BROKER_CONNECTION_RETRY_ON_STARTUP = True
 CELERY_WORKER_HIJACK_ROOT_LOGGER = False
 CELERY_TASK_DEFAULT_QUEUE = "tasks"
+# The default scheduler keeps a file with `shelve`, which needs more of `sqlite3` than pysqlite3 has.
+CELERY_BEAT_SCHEDULER = "celery.beat:Scheduler"
 CELERY_BEAT_SCHEDULE = {
     # Counted from each start, and a laptop is on for an hour or two.
     "back-up": {"task": "runtime.back_up", "schedule": 600.0, "options": {"expires": 600}},

@@ -125,7 +125,5 @@ def start_background_workers(house: Any, returned: str = "tasks") -> int:
         house.workers.append(start(argv[1:], house.environ))
         ids[name] = house.workers[-1].pid
         os.setpriority(os.PRIO_PROCESS, ids[name], niceness)
-    schedule = f"{house.environ['CLUSTERLAB_STATE']}/beat"
-    beat = [*CELERY[1:], "beat", "--schedule", schedule, "--pidfile="]
-    house.workers.append(start(beat, house.environ))
+    house.workers.append(start([*CELERY[1:], "beat", "--pidfile="], house.environ))
     return ids[returned]

@@ -113,5 +113,5 @@ spec:
       containers:
         - name: beat
           image: clusterlab
-          command: [sh, -c, "exec celery -A clusterlab beat --schedule /tmp/beat --pidfile= -l WARNING"]
+          command: [sh, -c, "exec celery -A clusterlab beat --pidfile= -l WARNING"]
           resources: {requests: {cpu: 10m, memory: 128Mi}}

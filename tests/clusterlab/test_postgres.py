@@ -265,16 +265,12 @@ def test_the_parts_of_compose_yaml_run_a_lab_together(
     beside |= TEST_SETTINGS | {"CLUSTERLAB_IMAGES": str(tmp_path)}
     path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     environ = {**os.environ, **composed.environment, **house.environ, **beside, "PATH": path}
-    own = {
-        "tcp:8000:interface=0.0.0.0": f"tcp:{house.port}:interface=127.0.0.1",
-        "/tmp/beat": str(tmp_path / "beat"),
-    }
+    listener = "tcp:8000:interface=0.0.0.0", f"tcp:{house.port}:interface=127.0.0.1"
     subprocess.run(composed.commands.pop("migrate"), cwd=ROOT, env=environ, check=True)
     parts = []
     try:
         for command in composed.commands.values():
-            for theirs, ours in own.items():
-                command = [each.replace(theirs, ours) for each in command]
+            command = [each.replace(*listener) for each in command]
             parts.append(
                 subprocess.Popen(
                     command, cwd=ROOT, env=environ, preexec_fn=die_with_parent, **QUIET

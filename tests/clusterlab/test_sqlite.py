@@ -26,6 +26,11 @@ modules = connection.Database, backup.sqlite3, restore.sqlite3
 found["libraries"] = sorted({each.Connection.__module__.partition(".")[0] for each in modules})
 print(json.dumps(found))
 """
+LIST_PERIODIC_TASKS = """
+from celery.beat import Service
+from clusterlab.celery import app
+print(*Service(app, scheduler_cls=app.conf.beat_scheduler).scheduler.schedule)
+"""
 
 
 def test_a_site_syncs_each_commit_and_opens_its_database_with_one_library(tmp_path: Path) -> None:
@@ -41,6 +46,13 @@ def test_a_site_syncs_each_commit_and_opens_its_database_with_one_library(tmp_pa
         "secure_delete": 1,
         "libraries": ["pysqlite3"],
     }
+
+
+def test_celery_beat_loads_its_schedule_with_that_library(tmp_path: Path) -> None:
+    environ = {**os.environ, "CLUSTERLAB_STATE": str(tmp_path), "PYTHONPATH": str(ROOT)}
+    command = [sys.executable, "-c", LIST_PERIODIC_TASKS]
+
+    assert b"back-up" in subprocess.check_output(command, cwd=tmp_path, env=environ).split()
 
 
 @pytest.mark.django_db

@@ -112,7 +112,7 @@ class Command(BaseCommand):
             if not wait_for(lambda: _is_up(host, port), READY_S, supervisor.watch):
                 raise CommandError("The web server didn't start. See the messages above.")
             # Started last, because they would compete for the CPU with the parts that a lab needs.
-            self._add_background_workers(supervisor, folder)
+            self._add_background_workers(supervisor)
             # From here on, a signal only sets a flag. A KeyboardInterrupt gets lost in a finalizer, and
             # inside Popen.poll it can leave a lock held, so that waiting for the child never ends.
             signals: list[int] = []
@@ -194,11 +194,11 @@ class Command(BaseCommand):
             import_string("clusterlab.preload.preload")()
         return site
 
-    def _add_background_workers(self, supervisor: Supervisor, folder: Path) -> None:
+    def _add_background_workers(self, supervisor: Supervisor) -> None:
         for name, (argv, niceness) in background_workers(_heavy_workers(), _own_name()).items():
             supervisor.add(name, argv, niceness=niceness)
         # Embedded in a worker, beat would be an unsupervised process.
-        beat = [*CELERY, "beat", "-l", "WARNING", "--schedule", str(folder / "beat"), "--pidfile="]
+        beat = [*CELERY, "beat", "-l", "WARNING", "--pidfile="]
         supervisor.add("beat", beat, niceness=LOW_PRIORITY)
 
     def _add_hosts(self, supervisor: Supervisor, count: int) -> None:
