@@ -35,5 +35,6 @@ def test_each_lock_files_header_has_the_options_that_dependabot_must_repeat() ->
 
     headers = [each.with_suffix(".txt").read_text().splitlines()[1] for each in sources]
 
+    version = (ROOT / ".python-version").read_text().strip()
     assert headers
-    assert all("--universal --python-version 3.11" in each for each in headers)
+    assert all(f"--universal --python-version {version}" in each for each in headers)
