@@ -45,7 +45,7 @@ class Person(models.Model):
         """Return a query for the person that a token is for, whichever of their browsers has it."""
         digest = hash_token(token)
         other = Browser.objects.filter(token=digest).values("person")
-        return cls.objects.filter(models.Q(token=digest) | models.Q(pk=models.Subquery(other)))
+        return cls.objects.filter(models.Q(token=digest) | models.Q(pk__in=other))
 
     def digests(self) -> set[str]:
         """Return the digests of all their tokens."""
