@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from clusterlab.authoring.registry import find_task, is_authored
 from clusterlab.content.tasks.schema import Task
 from clusterlab.practice import coursework, grading
+from clusterlab.practice.kinds import kind_for
 from clusterlab.practice.models import IS_ALERT, Attempt, AttemptTask, SavedWork
 
 
@@ -33,7 +34,7 @@ def has_old_checks(row: AttemptTask) -> bool:
 
 
 def _criteria(task: Task) -> dict[str, object]:
-    return {name: getattr(task.definition, name) for name in ("checks", "cycle", "healthy")}
+    return {name: getattr(task.definition, name) for name in kind_for(task).grading_keys}
 
 
 def grade_again(row: AttemptTask) -> tuple[Task, grading.Graded | None]:

@@ -54,6 +54,8 @@ class Kind:
     """Whether the editor opens with the task's first file."""
     exam_role = Link.EXAMINEE
     """The role of its link during an exam."""
+    grading_keys: tuple[str, ...] = ("checks", "cycle", "healthy")
+    """The keys of task.yaml that decide a grade. A regrade takes them from the current task."""
 
     def claims(self, task: Task) -> bool:
         """Return whether a task is of this kind."""

@@ -182,7 +182,11 @@ def test_no_withheld_answer_leaks_and_every_next_step_opens(
     seen.append(json.dumps(_collect(student), default=str))
     row = attempt.tasks.get()
     assert row.kind == kind
-    assert (answer_of(row.task) in letters(" ".join(seen))) != is_protected
+    shown = letters(" ".join(seen))
+    assert (answer_of(row.task) in shown) != is_protected
+    # An alert offers its repair among many wrong ones.
+    if is_protected and not row.is_alert:
+        assert letters(max(row.task.definition.solution, key=len)) not in shown
     follow_next_steps(browser, attempt)
 
 

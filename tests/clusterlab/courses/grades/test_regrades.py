@@ -70,6 +70,19 @@ def test_a_regrade_gives_what_the_kind_of_exercise_gives_new_work(monkeypatch):
     assert early.row.won_shop == late.row.won_shop == "kept"
 
 
+def test_a_regrade_takes_the_keys_that_a_kind_grades_by(monkeypatch):
+    monkeypatch.setitem(KINDS, HalfCredit.name, HalfCredit())
+    monkeypatch.setattr(HalfCredit, "grading_keys", ("checks", "solution"))
+    author = Author()
+    author.upload()
+    learner = hand_in(author.task, "kubectl create configmap tea")
+    author.edit({"task.yaml": DEFINITION.replace("create configmap", "create cm")})
+
+    regrade(learner)
+
+    assert "create cm" in str(learner.row.task.definition.solution)
+
+
 def test_an_open_attempt_gets_the_new_requirements_and_a_note():
     author, text = Author(), TEXT.replace("## hints", "\n- Name it tea.\n\n## hints")
     author.upload({"task.yaml": DEFINITION, "en.md": text})
