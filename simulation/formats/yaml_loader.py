@@ -201,6 +201,7 @@ def _nodes(file: str, text: str) -> Iterator[Any]:
 
 GO_MESSAGES: tuple[tuple[str, str], ...] = (
     ("mapping values are not allowed here", "mapping values are not allowed in this context"),
+    ("exceeded maximum nesting depth", TOO_DEEP),
     ("expected <block end>, but found", "did not find expected key"),
     ("expected ',' or ']'", "did not find expected ',' or ']'"),
     ("expected ',' or '}'", "did not find expected ',' or '}'"),

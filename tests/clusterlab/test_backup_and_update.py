@@ -27,7 +27,8 @@ from tests.support.server.update_guide import commands
 
 LESSON = "lessons/07-a-node-dies"
 """One is enough, and each new release parses all of its lessons again."""
-PARTS = ("manage.py", "clusterlab", "simulation", LESSON, "week", "static", "templates", "locale")
+CONTENT = (LESSON, "week", "classes")
+PARTS = ("manage.py", "clusterlab", "simulation", *CONTENT, "static", "templates", "locale")
 SETTINGS = Path("tests/support/server/settings.py")
 AS_ANYBODY = ("-c", "user.name=a", "-c", "user.email=a@example.org")
 CREATE_COURSE = """

@@ -153,11 +153,13 @@ def test_every_way_to_run_a_site_has_the_same_major_version_of_valkey() -> None:
     assert built_in and others == [built_in, built_in]
 
 
-def test_a_workflow_job_runs_the_tests_on_the_python_and_debian_of_the_image() -> None:
+def test_the_workflow_runs_the_tests_on_the_python_and_the_debian_of_the_image() -> None:
     jobs = yaml.safe_load((ROOT / ".github/workflows/test.yml").read_text())["jobs"]
-    bases = {stage.split()[0].replace("-slim", "") for stage in (BUILD_STAGE, FINAL_STAGE)}
+    (base,) = {stage.split()[0] for stage in (BUILD_STAGE, FINAL_STAGE)}
+    python, _, debian = base.split("-")
 
-    assert bases == {jobs["image-python"]["container"]["image"]}
+    assert jobs["test"]["container"]["image"].startswith(f"{python}-")
+    assert jobs["latest-python"]["container"]["image"].endswith(f"-{debian}")
 
 
 def settings_with(environ: dict[str, str], monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:

@@ -24,7 +24,7 @@ def test_only_other_years_are_shown(monkeypatch):
     ("zone", "language", "name"),
     [
         ("Asia/Seoul", "en", "Korean Standard Time"),
-        ("Asia/Seoul", "ko", "대한민국 표준시"),
+        ("Asia/Seoul", "ko", "한국 표준시"),
         ("America/New_York", "en", "Eastern Time"),
         ("UTC", "en", "Coordinated Universal Time"),
     ],

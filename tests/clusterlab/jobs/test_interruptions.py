@@ -298,6 +298,8 @@ def fail_a_new_write(queue, failed):
         run_next(queue, fail)
 
 
+# Celery runs Django's system checks as it imports the jobs, and some of those ask the database.
+@pytest.mark.django_db
 def test_every_kind_of_job_is_interrupted_here():
     app.loader.import_default_modules()
 
