@@ -94,4 +94,5 @@ urlpatterns = [
     OPEN.path("i18n/setlang/", set_language, name="set_language"),
 ]
 handler404 = "clusterlab.labs.views.gone"
+handler500 = "clusterlab.labs.views.server_error"
 handler400 = "clusterlab.labs.upload_errors.bad_request"

@@ -179,6 +179,11 @@ def gone(request: HttpRequest, exception: Exception | None = None) -> HttpRespon
     return render(request, "gone.html", status=404)
 
 
+def server_error(request: HttpRequest) -> HttpResponse:
+    """Show the 500 page."""
+    return render(request, "server_error.html", status=500)
+
+
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Explain that a form has expired, and link back to the page that it was on."""
     referer = request.headers.get("Referer", "")

@@ -125,3 +125,12 @@ def test_no_lab_is_opened_when_every_host_is_busy(monkeypatch: pytest.MonkeyPatc
     assert answer.status_code == 503
     assert "no room for another lab" in answer.content.decode()
     assert Lab.objects.count() == 0
+
+
+def test_a_bug_gets_an_error_page_in_the_visitors_language(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(ownership, "has_capacity", lambda: 1 / 0)
+
+    answer = Client(raise_request_exception=False, headers={"Accept-Language": "ko"}).post("/")
+
+    assert answer.status_code == 500
+    assert "서버 오류" in answer.text
