@@ -2,6 +2,7 @@
 
 from simulation.kernel.message_catalog import doubts
 
+DOUBTS = {f"chaos-{key}": text for key, text in doubts.PARTS.items()}
 SENTENCES = {
     # Failures
     "chaos-title-node": "{node} loses power",
@@ -126,7 +127,7 @@ SENTENCES = {
     "chaos-fix-accept-dependency": "`{app}` fails whenever `{store}` is down. To prevent that, give the data store replication with failover, usually from an operator or a managed database. If you can afford the outage, give `{app}` the annotation `{field}: {value}`.",
     # Warnings
     "chaos-dead-budget": "The PodDisruptionBudget `{budget}` selects no pods, so it protects nothing. Check its `spec.selector`.",
-    **{f"chaos-{key}": text for key, text in doubts.PARTS.items()},
+    **DOUBTS,
     "chaos-no-requests": "These apps have no `resources.requests`, so a busy node evicts them first: `{apps}`.",
     "chaos-peers-blocked": "A NetworkPolicy blocks traffic between the members of `{app}`, so a real cluster couldn’t form a quorum.",
     "chaos-no-peer-names": "The `serviceName` of `{app}` doesn’t name a headless Service, so its pods may not be able to find each other.",

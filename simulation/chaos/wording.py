@@ -18,7 +18,7 @@ from simulation.chaos.report import (
     overall_status,
     reason,
 )
-from simulation.chaos.sentences import LESSONS, SENTENCES
+from simulation.chaos.sentences import DOUBTS, LESSONS, SENTENCES
 from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
@@ -110,6 +110,7 @@ class ReportFormatter:
             ],
             "fixes": [] if plan.is_graded else list(self._fixes(plan, by_id)),
             "warnings": [self.sentence(each) for each in plan.warnings],
+            "doubts": [self.sentence(each) for each in plan.warnings if each.key in DOUBTS],
             "not_tested": [self.sentence(each) for each in plan.untested],
             "setup": plan.setup,
             "failures": [

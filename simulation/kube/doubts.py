@@ -17,11 +17,10 @@ from simulation.kube.network.dns.resolver import DNS_PORT, DNS_SERVICE, UDP
 from simulation.kube.network.endpoints import is_serving, resolve_target
 from simulation.kube.network.flows import REFUSES, RESPONDS, UNRESPONSIVE, Target
 from simulation.kube.network.policies import PacketFilter
-from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules import app_addresses, app_description
-from simulation.kube.rules.app_addresses import Address
+from simulation.kube.rules.app_addresses import LOCALHOST, Address
 from simulation.kube.rules.app_description import NEEDS, PREFIX, VARIABLE, find_unknown_app
 from simulation.kube.rules.limits import (
     DESCRIBED_ITEMS_MAX,
@@ -30,7 +29,7 @@ from simulation.kube.rules.limits import (
 )
 from simulation.kube.rules.pods import selects
 from simulation.kube.rules.serving_container import server_of
-from simulation.kube.store.descriptions import described_fields, description_of
+from simulation.kube.store.descriptions import described_fields, description_of, leads_nowhere
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.owners import top_level_of
 from simulation.kube.world import World
@@ -83,15 +82,15 @@ def list_needs(world: World, pod: Pod) -> list[Need]:
 
 
 def _locate(world: World, pod: Pod, addresses: Iterable[Address]) -> list[Need]:
-    """Return the addresses that can only be Services, apart from those of the pod's own."""
+    """Return the addresses that are other apps' Services, or that lead nowhere."""
     namespace, needs = pod.metadata.namespace, []
     for address in addresses:
         key, member = address.locate(namespace)
         service = world.store.get(Service, key)
-        if not key or lookup_host_alias(pod, address.host) or address.host == pod.metadata.name:
+        if lookup_host_alias(pod, address.host) or address.host == pod.metadata.name:
             continue
         if service is None:
-            is_needed = address.is_internal(bool(world.store.get(Namespace, key.partition("/")[0])))
+            is_needed = leads_nowhere(world.store, pod, address)
         else:
             ports = (0, *(each.port for each in service.spec.ports))
             # Without a selector, a Service leads out of the cluster.
@@ -184,7 +183,7 @@ def _check_need(world: World, pod: Pod, need: Need, targets: list[Target]) -> It
     servers = [*islice(_endpoint_pods(world, DNS_SERVICE), DOUBTED_ENDPOINTS_MAX)]
     states = {each.state for each in targets}
     if service is None:
-        key = "call-missing"
+        key = "call-local" if host == LOCALHOST else "call-missing"
     elif port not in (0, *(each.port for each in service.spec.ports)) and (
         service.spec.cluster_ip != "None" or _serve_other_ports(world, targets)
     ):

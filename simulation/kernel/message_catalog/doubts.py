@@ -7,6 +7,7 @@ LINES = {
 PARTS = {
     "undeclared-port": "Requests go to port {port}, which `{app}` doesn’t declare. Check the Service’s `targetPort`.",
     "call-missing": "`{app}` names the host `{service}`, but there’s no such Service.",
+    "call-local": "`{app}` names `localhost`, which is its own pod, and nothing else runs there.",
     "call-port": "`{app}` names port {port} of `{service}`, but that Service has no such port.",
     "call-dns": "A NetworkPolicy blocks DNS for `{app}`, so it can’t look up the Services that it names.",
     "call-blocked": "`{app}` names `{service}`, but a NetworkPolicy blocks its calls.",

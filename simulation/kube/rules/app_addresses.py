@@ -35,7 +35,8 @@ NOT_A_DEPENDENCY = re.compile(
     re.IGNORECASE,
 )
 """Matches the settings for an app's own names, its credentials and its telemetry, which it doesn't wait for."""
-NOT_HOSTS = ("localhost", "true", "false", "none", "null", "auto", "off", "disabled")
+LOCALHOST = "localhost"
+NOT_HOSTS = ("true", "false", "none", "null", "auto", "off", "disabled")
 OUTSIDE_DOMAINS = ("app", "cloud", "com", "dev", "internal", "io", "local", "net", "org")
 """Top-level domains that could also be a namespace's name."""
 
@@ -62,13 +63,14 @@ class Address(NamedTuple):
         labels = name.rstrip(".").split(".")
         is_member = (len(labels) == 3 and is_qualified) or re.search(r"-[0-9]+$", labels[0])
         member = labels.pop(0) if len(labels) > 1 and is_member else ""
-        if len(labels) > 2 or not CLUSTER_DOMAIN.startswith(domain.rstrip(".")):
+        is_elsewhere = len(labels) > 2 or not CLUSTER_DOMAIN.startswith(domain.rstrip("."))
+        if is_elsewhere or self.host == LOCALHOST:
             return "", ""
         return f"{labels[1] if labels[1:] else namespace}/{labels[0]}", member
 
-    def is_internal(self, has_namespace: bool) -> bool:
-        """Return whether only a Service could have this name, given whether its namespace exists."""
-        is_outside = self.host.rpartition(".")[2] in OUTSIDE_DOMAINS or not has_namespace
+    def is_internal(self, is_familiar: bool) -> bool:
+        """Return whether only a Service could have this name, given whether the cluster knows a part of it."""
+        is_outside = self.host.rpartition(".")[2] in OUTSIDE_DOMAINS or not is_familiar
         return self.is_host and (".svc." in f"{self.host}." or not is_outside)
 
 
@@ -123,7 +125,8 @@ def _parse(text: str) -> Iterator[tuple[Address, bool]]:
 
 
 def _hosts(text: str, default_port: int = 0) -> Iterator[Address]:
-    for match in filter(None, map(HOST.fullmatch, re.split(r"[\s,]+", text))):
+    words = re.split(r"[\s,]+", text.replace("127.0.0.1", LOCALHOST))
+    for match in filter(None, map(HOST.fullmatch, words)):
         if match["name"] not in NOT_HOSTS:
             yield Address(match["name"], _port(match["port"] or "") or default_port)
 

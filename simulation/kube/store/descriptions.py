@@ -1,6 +1,9 @@
-"""Looks up the description of a pod's app, which is in the annotations of the pod and its workload."""
+"""Looks up the description of a pod's app, in the annotations of the pod and its workload, and the hosts in it."""
 
+from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.app_addresses import LOCALHOST, Address
 from simulation.kube.rules.app_description import Description, parse_description, read_annotations
 from simulation.kube.store.owners import top_level_of
 from simulation.kube.store.store import Store
@@ -17,3 +20,18 @@ def described_fields(store: Store, pod: Pod) -> dict[str, str]:
 def description_of(store: Store, pod: Pod) -> Description:
     """Return the description of a pod's app."""
     return parse_description(described_fields(store, pod))
+
+
+def leads_nowhere(store: Store, pod: Pod, address: Address) -> bool:
+    """Return whether an address that matches no Service can't mean anything else either."""
+    if address.host == LOCALHOST:
+        sidecars = (each for each in pod.spec.init_containers if each.restart_policy == "Always")
+        app, *others = (*pod.spec.containers, *sidecars)
+        is_own = any(each.container_port == address.port for each in app.ports)
+        # An HTTP address on localhost is usually the app's own, or a link for people.
+        is_store = address.is_host and not address.is_http
+        return is_store and not (others or is_own or pod.spec.host_network)
+    namespace, _, name = address.locate(pod.metadata.namespace)[0].partition("/")
+    # A known Service's name in an unknown namespace is a typo, unless that namespace could be a country's domain.
+    is_typo = len(namespace) > 2 and store.get(Service, f"{pod.metadata.namespace}/{name}")
+    return bool(name) and address.is_internal(bool(is_typo or store.get(Namespace, namespace)))

@@ -20,6 +20,7 @@ from simulation.kube.controllers.framework.history import (
 )
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, StatefulSet
+from simulation.kube.rules.app_description import PREFIX, read_annotations
 from simulation.kube.store.indexes import REPLICA_SETS_BY_OWNER
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
@@ -156,6 +157,10 @@ def _rollback_patch(world: World, obj: Deployment, replicaset: ReplicaSet) -> Pa
     annotations = {
         **annotations_to_keep(obj.metadata.annotations),
         **annotations_to_copy(replicaset.metadata.annotations),
+        # These tell the lab how the app behaves, which no rollback changes on a real cluster.
+        **{
+            PREFIX + name: text for name, text in read_annotations(obj.metadata.annotations).items()
+        },
     }
     without_template_hash = replace(
         replicaset, spec=replace(replicaset.spec, template=without_hash(replicaset.spec.template))

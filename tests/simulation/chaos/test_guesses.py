@@ -43,7 +43,8 @@ def test_a_database_outage_only_fails_an_app_that_is_known_to_need_it(run):
 def test_a_wrong_port_and_a_wrong_host_are_warnings_until_they_are_confirmed(run):
     text = MANIFESTS.replace("targetPort: 8000", "targetPort: 8080")
     text = text.replace("DB_HOST: postgres", "DB_HOST: postgress")
-    warnings = " ".join(run(own_app(text), "traffic")["warnings"])
+    table = run(own_app(text), "traffic")
+    warnings = " ".join(each for each in table["warnings"] if each in table["doubts"])
     described = run(own_app(text, port="8000"), "traffic")
 
     assert "port 8080" in warnings and "`postgress`" in warnings

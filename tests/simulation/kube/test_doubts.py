@@ -87,10 +87,8 @@ def confirm():
             "kafka-0.kafka:9092 kafka-1.kafka:9092",
         ),
         ({"AUTH": "http://auth/verify?next=a@b"}, "http://auth:80"),
-        (
-            {"HOST": "api", "BUCKET": "s3://files", "MAIL_FROM": "me@shop", "DB_HOST": "localhost"},
-            "",
-        ),
+        ({"HOST": "api", "BUCKET": "s3://files", "MAIL_FROM": "me@shop"}, ""),
+        ({"DB_HOST": "127.0.0.1", "REDIS_URL": "redis://localhost"}, "localhost localhost:6379"),
         ({"DB_URL": "sqlite:///data/app.db", "USE_HOST": "true", "DB_HOST": "10.0.0.5"}, ""),
     ],
 )
@@ -133,6 +131,8 @@ FAULTS = [
         "call-port",
     ),
     ([DENY_ALL, "wait 10s"], "call-blocked"),
+    (["kubectl -n billing set env deploy/api DB_HOST=localhost", "wait 1m"], "call-local"),
+    (["kubectl -n billing set env deploy/api DB_HOST=postgres.biling", "wait 1m"], "call-missing"),
 ]
 
 
@@ -172,6 +172,28 @@ def test_a_corrected_guess_ends_the_doubt_and_a_removed_annotation_brings_it_bac
 
 def test_a_typo_is_still_a_doubt_if_the_annotation_names_the_service():
     assert Story(annotate("needs=postgres"), WRONG_HOST, "wait 1m").doubts() == ["call-missing"]
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "set env deploy/api DB_HOST=postgres.acme.io FRONTEND_URL=http://localhost:3000",
+        "set env deploy/api DB_HOST=postgres.kr API_HOST=localhost API_PORT=8000",
+        """patch deploy/api -p '{"spec":{"template":{"spec":{"containers":[{"name":"proxy","image":"acme/sql-proxy:2"},"""
+        """{"name":"api","env":[{"name":"DB_HOST","value":"localhost"}]}]}}}}'""",
+    ],
+)
+def test_an_address_that_could_work_raises_no_alarm(change):
+    story = Story(confirm(), f"kubectl -n billing {change}", "wait 1m")
+
+    assert (story.doubts(), story.failed()) == ([], 0)
+
+
+def test_a_rollback_keeps_the_description():
+    story = Story(WRONG_HOST, "wait 1m", confirm(), "kubectl -n billing rollout undo deploy/api")
+    story.run("wait 1m", "kubectl scale deploy/redis --replicas=0", "wait 10s")
+
+    assert story.failed() == 100
 
 
 def test_a_changed_configmap_only_counts_after_a_restart():

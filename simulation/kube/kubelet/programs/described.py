@@ -20,12 +20,11 @@ from simulation.containers.apps.protocol import (
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, spec_of
-from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.app_addresses import parse_addresses
 from simulation.kube.rules.app_description import NEEDS, is_unknown
-from simulation.kube.store.descriptions import described_fields
+from simulation.kube.store.descriptions import described_fields, leads_nowhere
 from simulation.kube.store.store import Store
 
 NAME = "described"
@@ -48,20 +47,18 @@ def schedule_update(cluster: KubeletCluster, run: PodRun, container: ContainerRu
 
 def server_for(store: Store, pod: Pod) -> Server:
     """Return the server for a pod. It looks up Services, which may come and go while the app runs."""
-    context = store, pod.metadata.namespace
+    context = store, pod
     return Server(
         partial(_handle, *context),
         dependencies=lambda app: tuple(map(Dependency, _calls(*context, app))),
     )
 
 
-def _calls(store: Store, namespace: str, app: App) -> Iterator[Call]:
+def _calls(store: Store, pod: Pod, app: App) -> Iterator[Call]:
     """Yield an app's calls. Hosts outside the cluster are assumed to work."""
     for address in (e for text in app.state.get(NEEDS, "").split() for e in parse_addresses(text)):
-        key, _ = address.locate(namespace)
-        service = store.get(Service, key)
-        has_namespace = store.get(Namespace, key.partition("/")[0]) is not None
-        if service.spec.selector if service else key and address.is_internal(has_namespace):
+        service = store.get(Service, address.locate(pod.metadata.namespace)[0])
+        if service.spec.selector if service else leads_nowhere(store, pod, address):
             ports = [each.port for each in service.spec.ports] if service else []
             request = AppRequest(
                 address.port or next(iter(ports), 80),
@@ -71,13 +68,13 @@ def _calls(store: Store, namespace: str, app: App) -> Iterator[Call]:
 
 
 def _handle(
-    store: Store, namespace: str, app: App, request: AppRequest, connect: Connect
+    store: Store, pod: Pod, app: App, request: AppRequest, connect: Connect
 ) -> AppResponse | None:
     # Whether the app's health check covers its dependencies is unknown, and failing it would restart the app.
     is_probe = request.headers.get("user-agent", "").startswith("kube-probe/")
     if is_probe or HEALTH_PATH.search(request.path):
         return None
-    for call in _calls(store, namespace, app):
+    for call in _calls(store, pod, app):
         reply = connect(call)
         if reply.response is None or reply.response.code >= protocol.SERVER_ERROR:
             error = f"cannot reach {call.name}: {protocol.describe_error(call, reply)}"

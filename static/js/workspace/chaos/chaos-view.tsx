@@ -186,11 +186,7 @@ function Introduction(): VNode {
         <Customer mood="angry" />
       </span>
       <h2>{t("Will your apps survive?")}</h2>
-      <p>
-        {t(
-          "The test tries each failure on a separate copy of your lab, and counts what it costs each app. Your own lab isn’t touched.",
-        )}
-      </p>
+      <p>{t("The test tries each failure on a separate copy of your lab, and counts what it costs each app.")}</p>
     </>
   );
 }
@@ -230,12 +226,14 @@ function Headline({
     apps.map(({ key }) => compare(cellAt(previous, { failure: id, app: key }), cells[key])),
   );
   const [fixed, worse] = ["fixed", "worse"].map((change) => changes.filter((each) => each === change).length);
+  const doubt = current.doubts?.[0];
   let heading =
     maySelect && !byline(current)
       ? t("Your apps survive {n} of {total} failures", numbers)
       : t("The apps survive {n} of {total} failures", numbers);
   if (counts.accepted) heading += ` · ${t("Accepted outages: {n}", { n: counts.accepted })}`;
   if (counts.cluster_outages) heading += ` · ${t("Cluster outages: {n}", { n: counts.cluster_outages })}`;
+  if (doubt) heading = t("An app may be failing already");
   if (current.is_canceled) heading = t("Test canceled");
   else if (current.status === "broken") heading = t("Fix what’s already broken, then test again");
   else if (!numbers.total) heading = t("Nothing was tested");
@@ -246,7 +244,7 @@ function Headline({
         {heading}
       </h2>
       <p>
-        {t("Tested as of {at}.", { at: clock(current.at) })}{" "}
+        {doubt ? withCode(doubt) : t("Tested as of {at}.", { at: clock(current.at) })}{" "}
         {fixed + worse > 0 && <b>{t("{fixed} fixed, {worse} worse.", { fixed, worse })} </b>}
         {numbers.done > 0 &&
           (maySelect

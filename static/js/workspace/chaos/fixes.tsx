@@ -8,7 +8,10 @@ import { AppName } from "./app-name.tsx";
 import styles from "./chaos.module.css";
 import type { Report } from "./report.ts";
 
-export function Fixes({ store, report: { fixes, warnings } }: { store: Store; report: Report }): VNode | null {
+export function Fixes({ store, report }: { store: Store; report: Report }): VNode | null {
+  const { fixes } = report;
+  // The headline has the first doubt.
+  const warnings = report.warnings.filter((each) => each !== report.doubts?.[0]);
   if (!fixes.length && !warnings.length) return null;
   return (
     <div class={styles.fixes}>

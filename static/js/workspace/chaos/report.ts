@@ -49,6 +49,8 @@ export interface Report {
   /** A change has no text if another app is to blame. A survival challenge gets no fixes. */
   fixes: { app: string; name: string; changes: { text: string | null; cause: Explanation }[] }[];
   warnings: string[];
+  /** The warnings by which an app may not work even without a failure. Older tests lack them. */
+  doubts?: string[];
   not_tested: string[];
   failures: Failure[];
   notes: string[];

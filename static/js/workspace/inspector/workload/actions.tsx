@@ -25,7 +25,7 @@ export function WorkloadButtons({ workload }: Props): VNode | null {
     kind,
     spec,
     resource,
-    history: [, previous],
+    history: [current, previous],
   } = workload;
   const rollout = (verb: string) => kubectlFor(workload, "rollout", verb, resource);
   if (kind === "CronJob") return <CronJobButtons workload={workload} />;
@@ -37,7 +37,11 @@ export function WorkloadButtons({ workload }: Props): VNode | null {
       {/* The label names the target, because a second rollback undoes the first. */}
       {previous && (
         <ActionButton
-          label={t("Roll back to {image}", { image: shortImage(previous.images[0]) })}
+          label={
+            previous.images[0] === current.images[0]
+              ? t("Roll back to revision {n}", { n: previous.revision })
+              : t("Roll back to {image}", { image: shortImage(previous.images[0]) })
+          }
           {...rollout("undo")}
         />
       )}
