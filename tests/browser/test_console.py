@@ -198,9 +198,11 @@ def test_a_rehearsal_fast_forwards_a_cue_without_starting_the_next(
     expect(page.locator("#class-head")).to_contain_text("Rehearsal")
     expect(page.locator("#show-students")).to_have_count(0)
 
+    pressed = page.get_by_role("button", name="Fast-forward").bounding_box()
     room.press("Fast-forward")
 
     expect(page.locator("#next")).to_have_text("Continue")
+    assert pressed["y"] + pressed["height"] <= page.locator("#next").bounding_box()["y"]
     expect(page.get_by_label("What to say now")).to_contain_text("Watch the clock.")
     expect(page.get_by_label("At minute 30, before you continue")).to_contain_text("Much later.")
     assert room.instructor.axe_violations() == []

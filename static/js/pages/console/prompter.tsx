@@ -118,7 +118,7 @@ function Setup({ desk: { data, room } }: DeskProps): VNode {
   );
 }
 
-/** The button never moves. While a cue runs, it fast-forwards. */
+/** While a cue runs, the button fast-forwards. It moves up for that, so that a late click can't start the next cue. */
 function NextButton({ desk }: DeskProps): VNode {
   const {
     room,
@@ -132,9 +132,13 @@ function NextButton({ desk }: DeskProps): VNode {
     <footer class={styles.next}>
       <small>{when}</small>
       <p>{typeof about === "string" ? about : pressed(about)}</p>
-      {/* This has its own place, so that a double click on Fast-forward can't start the next cue. */}
-      {act === "skip" && skipping && cue.n + 1 < cue.of && (
-        <Button look="plain" onClick={() => room.goTo(cue.n + 1)}>
+      {act === "skip" && (
+        <Button
+          look="plain"
+          disabled={!skipping || cue.n + 1 >= cue.of}
+          onClick={() => room.goTo(cue.n + 1)}
+          data-below
+        >
           {t("Go to next cue")}
         </Button>
       )}

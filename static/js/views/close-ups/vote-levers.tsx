@@ -13,8 +13,8 @@ import { lastPulled, Lever, Line, placeOf, runLine, useLevers } from "./kit/leve
 import { cableLine, proposalOf, quorumFor, resizeLine, type Vote } from "./vote-model.ts";
 import styles from "./vote-levers.module.css";
 
-/** The lever goes this far, unless the control plane is larger already. */
-const SIZE_MAX = 5;
+/** The most members that etcd recommends, and that a lab allows. */
+const SIZE_MAX = 7;
 
 const sizesUpTo = (max: number): number[] => Array.from({ length: max }, (_, index) => index + 1);
 const sizeLabel = (): string => t("Nodes");
@@ -77,7 +77,7 @@ export function SizeLever(): VNode {
     setGoal({ ...goal, sentAt: members.length });
     void runLine(lab, resizeLine(store, goal.size), place);
   }, [goal, lab, store, place, wasRefused, isSettled, members.length]);
-  const choices = sizesUpTo(Math.max(SIZE_MAX, members.length)).map((size) => ({
+  const choices = sizesUpTo(SIZE_MAX).map((size) => ({
     label: String(size),
     note: String(size - quorumFor(size)),
     line: size === members.length ? "" : resizeLine(store, size),
