@@ -3,7 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browser.visitor import Visit
+from tests.support.browser.learner import Learner
+from tests.support.browser.visitor import PHONE, Visit
 
 pytestmark = pytest.mark.slow
 
@@ -44,3 +45,22 @@ def test_a_service_keeps_its_address_while_a_pod_is_replaced(visit: Visit) -> No
     expect(close_up.locator("[data-new]")).not_to_have_text(close_up.locator("s").inner_text())
     assert close_up.locator("[data-kind=Service]").inner_text() == sign
     assert visitor.axe_violations() == []
+
+
+def test_a_customer_takes_a_bare_path_and_says_when_an_address_is_invalid(visit: Visit) -> None:
+    page = Learner(visit(**PHONE), "the-way-in-from-outside", at="match/do").page
+    address, outcome = page.get_by_role("textbox", name="Address"), page.locator("[data-page]")
+    expect(outcome).to_have_text("200 cart")
+
+    for typed, result in (("/", "200 web"), ("ftp://shop.local", "This address can’t be opened")):
+        address.fill(typed)
+        address.press("Enter")
+        expect(outcome).to_have_text(result)
+
+
+def test_a_phone_shows_the_pods_that_outlive_their_service(visit: Visit) -> None:
+    phone = visit(**PHONE | {"height": 664})
+    page = Learner(phone, "the-way-in-from-outside", at="unlisted/predict").page
+
+    for pods in ("Ready pods: 6", "Ready pods: 4"):
+        expect(page.get_by_label(pods)).to_be_in_viewport(ratio=1)

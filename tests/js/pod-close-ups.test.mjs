@@ -32,6 +32,13 @@ test("twelve pods that look alike share one drawing, which knows their nodes", (
   assert.deepEqual(openPodsOf(storeOf({ pod: pods }), ["web"]).map(({ count, nodes }) => [count, nodes.length]), [[12, 2]]);
 });
 
+test("an app stays in a crowded picture while all of its pods are stopping", () => {
+  const stopping = [0, 1, 2].map((i) => [`w${i}`, pod(`w${i}`, { deleting: 5 })]);
+  const pods = { ...Object.fromEntries(stopping), cart: pod("cart", { app: "cart" }) };
+
+  assert.deepEqual(openPodsOf(storeOf({ pod: pods }), ["web", "cart"]).map(({ app, count }) => [app, count]), [["web", 3], ["cart", 1]]);
+});
+
 test("the close-up follows a new pod once its own is stopping or out of date, but never an older sibling", () => {
   const follow = (old, template, fresh = {}) =>
     successorOf(storeOf({ pod: { old, sibling: pod("a"), fresh: pod("b", fresh) }, workload: { [WEB]: { containers: template } } }), { ...old, key: "old" }, ["old", "sibling"])?.key;

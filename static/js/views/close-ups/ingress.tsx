@@ -34,6 +34,8 @@ const OPTIONS = ["plain", "ports", "nginx", "later", "tested"];
 const STRIPES = 9;
 /** With more of the controller's pods than this, one cube stands for all of them. */
 const CONTROLLERS_MAX = 2;
+/** With more rows than this, a phone has no room for the pods below each Service. */
+const ROOMY_ROWS_MAX = 2;
 const VERDICTS: Partial<Record<Verdict, () => string>> = { shorter: () => t("shorter"), newer: () => t("newer") };
 
 const idOf = ({ ingress, host, path }: Rule): string => `${ingress} ${host}${path}`;
@@ -120,6 +122,7 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
             "--others": (call || aside ? 3 : 0) + 1.4 * byHost(rules).length,
           }}
           data-anchor="rules"
+          data-crowded={rules.length + unrouted.length > ROOMY_ROWS_MAX || undefined}
           data-down={door.isDown || undefined}
           data-staffed={hasController || undefined}
           data-alone={Boolean(aside) || undefined}

@@ -61,7 +61,7 @@ function templateOf(store: Tables, app: string): OpenPod[] {
   return containers?.length ? [{ key: app, app, count: 1, nodes: [], containers, volumes: [] }] : [];
 }
 
-/** Return some apps' pods. If there are too many, those that are stopping go first, and then those that look alike share a drawing. */
+/** Return some apps' pods. If there are too many, those that are stopping go first, unless their app has no others, and then those that look alike share a drawing. */
 export function openPodsOf(store: Tables, apps: string[], hasVolumes = false): OpenPod[] {
   const room = hasVolumes ? PODS_MAX - 1 : PODS_MAX;
   const all = apps.flatMap((app) => {
@@ -69,10 +69,13 @@ export function openPodsOf(store: Tables, apps: string[], hasVolumes = false): O
     return pods.length ? pods.map((pod) => openPod(store, pod)) : templateOf(store, app);
   });
   if (all.length <= room) return all;
-  const staying = all.filter(({ pod }) => !pod?.deleting);
-  if (staying.length && staying.length <= room) return staying;
+  const isStaying = ({ pod }: OpenPod) => !pod?.deleting;
+  const staying = all.filter(
+    (each) => isStaying(each) || !all.some((other) => other.app === each.app && isStaying(other)),
+  );
+  if (staying.length <= room) return staying;
   const groups = new Map<string, OpenPod>();
-  for (const each of staying.length ? staying : all) {
+  for (const each of staying) {
     const look = JSON.stringify([each.app, each.containers.map(({ image }) => image), each.volumes, each.pod?.ready]);
     const group = groups.get(look) ?? { ...each, count: 0 };
     groups.set(look, { ...group, count: group.count + 1, nodes: [...new Set([...group.nodes, ...each.nodes])] });

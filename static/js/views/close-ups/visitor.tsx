@@ -1,7 +1,7 @@
 // One customer, who asks for an address and says what came back.
 
 import type { ComponentChildren, VNode } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { isFailure, type Tab } from "../../browser/tab.js";
 import { CONNECTION_ERRORS } from "../../cluster/request-errors.ts";
 import type { Tables } from "../../core/rows.ts";
@@ -34,6 +34,10 @@ export function useVisit(wanted: string | undefined, words: string[]): Visit | n
   const isWaiting = words.includes("later") && !explains && isAwaited(store, wanted);
   const { tab, isStale } = useTab(isWaiting ? undefined : wanted);
   const lastTested = useRef("");
+  // A new question is about the lesson's address, and not one that the learner has tried since.
+  useLayoutEffect(() => {
+    if (!explains && tab?.history.length) void tab.preview(wanted);
+  }, [explains]);
   if (!wanted) return null;
   // A check begins without any requests, so the last address stays until it has some.
   const routes = store.table("route");
@@ -41,7 +45,7 @@ export function useVisit(wanted: string | undefined, words: string[]): Visit | n
   if (tested || tab) lastTested.current = tested ? `http://${tested}` : "";
   const address = lastTested.current || tab?.navigation.url || wanted;
   const loaded = tab?.page as Page | null;
-  const page = loaded?.result ? loaded : null;
+  const page = loaded?.result || loaded?.error ? loaded : null;
   const outcome: Outcome = isWaiting
     ? { text: t("Not opened yet"), level: "" }
     : tab
@@ -53,6 +57,7 @@ export function useVisit(wanted: string | undefined, words: string[]): Visit | n
 /** A page's title says which app responded. */
 function describePage(store: Tables, page: Page | null, hasTitle: boolean): Outcome {
   if (!page) return { text: "…", level: "" };
+  if (page.error) return { text: t("This address can’t be opened"), level: "bad" };
   if (page.certificate) return { text: t("Not secure"), level: "warn" };
   const { code, phrase, trouble } = page.result!;
   if (!code) return { text: CONNECTION_ERRORS[trouble]?.() ?? t("This page isn’t working"), level: "bad" };
@@ -73,14 +78,15 @@ function describeRoute(store: Tables, address: string): Outcome {
 
 /** `marked` is the start of the address that a rule matches. */
 export function Visitor({ visit, marked = "", color }: { visit: Visit; marked?: string; color?: string }): VNode {
-  const { address, outcome, tab, isStale } = visit;
+  const { address, url, outcome, tab, isStale } = visit;
   const [draft, setDraft] = useState<string | null>(null);
   const shown = address.replace("http://", "");
   const end = marked && shown.includes(marked) ? shown.indexOf(marked) + marked.length : 0;
 
   function onSubmit(event: Event): void {
     event.preventDefault();
-    if (draft?.trim()) tab!.open(draft.trim());
+    const typed = draft?.trim();
+    if (typed) tab!.open(typed.startsWith("/") && url ? url.origin + typed : typed);
     else tab!.reload();
     setDraft(null);
   }

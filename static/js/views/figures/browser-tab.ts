@@ -19,6 +19,8 @@ export interface Result {
 /** The answer to a `page` query. */
 export interface Page {
   url: string;
+  /** Why the address wasn't requested. */
+  error: object | null;
   result: Result | null;
   content: { is_html: boolean; text: string } | null;
   responder: { key: string } | null;
