@@ -312,7 +312,7 @@ def test_a_class_that_went_back_by_mistake_can_resume(visit: Visit, site: Site) 
     room.next("Continue")
     expect(room.page.locator("#next")).to_have_text("That was the last cue")
 
-    room.go_to("power-off worker-3")
+    room.go_to("Two")
     expect(room.page.locator("#left-off")).to_contain_text("Three")
     room.press("Resume here")
 
