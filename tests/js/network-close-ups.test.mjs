@@ -23,7 +23,7 @@ test("an address gets the longest Prefix of whole segments, and passes an Exact 
   const claim = (type, path) => ingress.claimOf(shop(type), ingress.describeDoor(shop(type), new URL(`http://shop.local${path}`)), true).claim;
 
   assert.equal(claim("Prefix", "/cart/42"), "/cart is the longest match, so this customer goes to cart.");
-  assert.equal(claim("Prefix", "/carts"), "The / rule sends this customer to web.");
+  assert.equal(claim("Prefix", "/carts"), "The / rule sends this customer to the web Service.");
   assert.equal(claim("Exact", "/cart/42"), "/cart is Exact, so this customer gets the / rule.");
 });
 

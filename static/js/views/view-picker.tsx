@@ -19,6 +19,9 @@ const FIGURES_FONT_PX = { min: 14, max: 34 };
 /** Figures beside the workers shrink, as far as they can, to this share of the height. */
 const BESIDE_WORKERS = 0.3;
 
+/** In less width, a web page beside a close-up would leave it a phone's layout. */
+const CLOSE_UP_BESIDE_PX = 1200;
+
 /** What a step or a cue shows (`View` in clusterlab/content/lessons/schema.py). */
 export interface Picture {
   view: "nodes" | "apps";
@@ -117,7 +120,8 @@ export class ViewPicker {
     const isBeside = isWide && hasPageBeside(rows);
     if (this.figures.hasCloseUp(rows)) {
       for (const name of ["font-size", "--font"]) this.viewport.element.style.removeProperty(name);
-      return this.viewport.show(rows.join("\n"), this.figures.draw(view, rows, isBeside));
+      const hasRoom = isBeside && this.viewport.size.width >= CLOSE_UP_BESIDE_PX;
+      return this.viewport.show(rows.join("\n"), this.figures.draw(view, rows, hasRoom));
     }
     const widthEm = FIGURES_EM[isBeside ? "shared" : isWide ? "wide" : "narrow"];
     const fit = (frame: HTMLElement | null) => void (frame && this.#fit(() => frame.offsetHeight, rows, widthEm));

@@ -128,7 +128,7 @@ export function claimOf(store: Tables, { winner, verdicts, rules, isDown }: Door
     return { claim: cause || t("No rule matches this address."), level: "bad" };
   }
   const { path, service } = winner;
-  const plain = { claim: t("The {path} rule sends this customer to {service}.", { path, service }) };
+  const plain = { claim: t("The {path} rule sends this customer to the {service} Service.", { path, service }) };
   const deadEnd = describeDeadEnd(store, winner);
   if (deadEnd)
     return { claim: explains ? deadEnd : t("The {path} rule matches, but the request fails.", { path }), level: "bad" };

@@ -36,6 +36,8 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
     ? sitesOf(store).map(([site, names]) => [site.toUpperCase(), names] as const)
     : vote.sides.map((names, side) => ["AB"[side], names] as const);
   const hasBuildings = shows("sites") || shows("buildings");
+  const isOutvoted = (names: readonly string[]) =>
+    explains && vote.isCut && vote.tallies.some((tally) => !tally.hasMajority && tally.names.includes(names[0]));
   const order = buildings.flatMap(([, names]) => names);
   const dragging = shows("sites") && actions?.dragControl?.();
   const showsLeader = isWhole ? store.hasDetails || !vote.change : shows("buildings");
@@ -74,7 +76,7 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
               buildings.map(
                 ([name, names]) =>
                   names.length > 0 && (
-                    <div key={name} class={styles.side} style={{ "--span": names.length }} data-building={name}>
+                    <div key={name} class={styles.side} style={{ "--span": names.length }} data-building={name} data-outvoted={isOutvoted(names) || undefined}>
                       {names.map((each) => (
                         <Member key={each} name={each} vote={vote} showsLeader={showsLeader} />
                       ))}

@@ -25,11 +25,14 @@ export function Seats(props: { vote: Vote; tally: Tally; order: string[]; hasWir
   const voters = names.filter((name) => props.tally.voters.includes(name));
   const silent = props.order.filter((name) => !voters.includes(name) && store.table("member")[name]?.votes);
   const seated = [...voters, ...silent].slice(0, all);
+  // Every vote counts the same, so the larger side's seats are no wider. A lone node would make them too narrow.
+  const narrowest = Math.min(...props.vote.tallies.map((each) => each.names.length));
+  const share = narrowest > 1 ? narrowest / names.length : 1;
   const middle = (index: number, count: number) => (100 * (index + 0.5)) / count;
   return (
     <div
       class={styles.tally}
-      style={{ "--span": names.length, "--all": all, "--quorum": quorum }}
+      style={{ "--span": names.length, "--all": all, "--quorum": quorum, "--share": share }}
       data-tally={`${voters.length}/${all}`}
       data-state={explains && !hasMajority ? "short" : isSaved ? "saved" : "ready"}
     >
@@ -55,7 +58,7 @@ export function Seats(props: { vote: Vote; tally: Tally; order: string[]; hasWir
       {props.hasWires && (
         <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
           {seated.map((name, seat) => {
-            const [from, to] = [middle(names.indexOf(name), names.length), middle(seat, all)];
+            const [from, to] = [middle(names.indexOf(name), names.length), share * middle(seat, all)];
             // Each wire turns at its own height, so that no two run along one line.
             const turn = 2 + (6 * (names.length - seat - 0.5)) / names.length;
             const isSilent = seat >= voters.length;
@@ -77,7 +80,9 @@ export function Member({ name, vote, showsLeader }: { name: string; vote: Vote; 
   const { power } = store.table("machine")[name];
   const member = store.table("member")[name];
   const tally = vote.tallies.find(({ voters }) => voters.includes(name));
-  const fault = explains || power !== "on" ? faultOf(store, name) : null;
+  // The cut is between the sides, so a node that still reaches its neighbors has no fault of its own.
+  const isWithOthers = vote.isCut && tally && tally.voters.length > 1;
+  const fault = (explains && !isWithOthers) || power !== "on" ? faultOf(store, name) : null;
   const isLeader = showsLeader && member?.role === "leader";
   const status = tally?.isSaved
     ? { level: "ok", text: t("I’ve saved it") }
