@@ -10,10 +10,11 @@ interface Props {
   orientation: "vertical" | "horizontal";
   /** Gets the new position in percent of the parent element, or null for the default position. */
   onMove(percent: number | null): void;
+  isHidden?: boolean;
 }
 
 /** A line between two panes. Drag it or use the arrow keys. A double click or Enter resets it. */
-export function Divider({ label, orientation, onMove }: Props): VNode {
+export function Divider({ label, orientation, onMove, isHidden }: Props): VNode {
   const ref = useRef<HTMLDivElement>(null);
   const [position, setPosition] = useState(50);
 
@@ -42,6 +43,7 @@ export function Divider({ label, orientation, onMove }: Props): VNode {
     <div
       ref={ref}
       class={styles.divider}
+      hidden={isHidden}
       role="separator"
       tabIndex={0}
       aria-label={label}

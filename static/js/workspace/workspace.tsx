@@ -96,7 +96,10 @@ export function Workspace({ guide = NO_GUIDE, tools, picture }: WorkspaceProps):
     if (isGuide) guide.onShow?.(id);
   }
 
-  const sideDivider = !isPhone && <Divider label={t("Resize the columns")} orientation="vertical" onMove={moveSide} />;
+  // It stays mounted, because adding or removing the picture's sibling makes Chromium restyle the whole picture.
+  const sideDivider = !isPhone && (
+    <Divider label={t("Resize the columns")} orientation="vertical" onMove={moveSide} isHidden={picture && isClosed} />
+  );
   const splitDivider = <Divider label={t("Resize the panels")} orientation="horizontal" onMove={moveSplit} />;
   return (
     <div
@@ -133,7 +136,7 @@ export function Workspace({ guide = NO_GUIDE, tools, picture }: WorkspaceProps):
           <Dock tools={tools} hasBar={!sharesTabs} canFold={isPhone || Boolean(picture)} canExpand={hasGuide} />
         )}
       </div>
-      {picture && !isClosed && (isPhone ? splitDivider : sideDivider)}
+      {picture && (isPhone ? !isClosed && splitDivider : sideDivider)}
       {picture && (
         <div class={styles.picture}>
           {picture.bar !== null && <div class={styles.bar}>{picture.bar}</div>}

@@ -39,7 +39,8 @@ export function Frame({ claim, level, spoken, part, lever, children }: Props): V
   const { close } = useView();
   const room = useRef<HTMLDivElement>(null);
   const frame = useRef<HTMLElement>(null);
-  const [size, { height }] = [useSize(room), useSize(frame)];
+  useSize(room);
+  const { height } = useSize(frame);
   const isSpokenOnly = !close && height > 0 && height < SHORT_PX;
   const fitter = useMemo(() => new FontFitter(), []);
   useLayoutEffect(() => {
@@ -49,7 +50,8 @@ export function Frame({ claim, level, spoken, part, lever, children }: Props): V
     const drawing = box.firstElementChild as HTMLElement;
     // The canvas with the customers may stick out, so only the layout counts.
     const fits = () => drawing.offsetHeight <= box.clientHeight + 1 && drawing.offsetWidth <= box.clientWidth + 1;
-    fitter.fit(drawing, [size.width, size.height, claim.length], font, fits);
+    // `useSize` redraws on a resize, but its first result is a frame late and would start the fit again.
+    fitter.fit(drawing, [box.offsetWidth, box.offsetHeight, claim.length], font, fits);
   });
   return (
     <section ref={frame} class={styles.frame} aria-label={t("Close-up")} data-close-up>
