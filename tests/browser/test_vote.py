@@ -16,7 +16,7 @@ def test_four_nodes_survive_one_failure_and_no_even_split(visit: Visit) -> None:
         learner.advance_until(page.locator("[data-claim]", has_text=text))
 
     page.locator("#scene").get_by_role("button", name="Control plane").click()
-    wait_for_claim("needs 2 of 3 votes, so 1 more node can fail")
+    wait_for_claim("needs 2 of 3 votes, so 1 node can fail")
     page.get_by_role("button", name="Propose a change").click()
     wait_for_claim("3 of 3 nodes saved the change")
     assert learner.axe_violations() == []
@@ -24,7 +24,7 @@ def test_four_nodes_survive_one_failure_and_no_even_split(visit: Visit) -> None:
     page.get_by_role("radio", name="4").click()
     expect(page.locator("[data-close-up] [data-node]")).to_have_count(4)
     learner.advance(60)
-    wait_for_claim("needs 3 of 4 votes, so 1 more node can fail")
+    wait_for_claim("needs 3 of 4 votes, so 1 node can fail")
 
     page.get_by_role("button", name="Cut the cable").click()
     wait_for_claim("Neither side has 3 of the 4 votes")

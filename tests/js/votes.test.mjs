@@ -70,8 +70,8 @@ const FOUR = ["follower", "follower", "follower", "follower"];
 test("four nodes can lose one, like three", () => {
   const claim = (roles) => voteOf(storeOf(["leader", ...roles], { office: { etcd: { holder: "cp-1", writes: true } } })).claim.text;
 
-  assert.equal(claim(FOUR.slice(2)), "A change needs 2 of 3 votes, so 1 more node can fail.");
-  assert.equal(claim(FOUR.slice(1)), "A change needs 3 of 4 votes, so 1 more node can fail.");
+  assert.equal(claim(FOUR.slice(2)), "A change needs 2 of 3 votes, so 1 node can fail.");
+  assert.equal(claim(FOUR.slice(1)), "A change needs 3 of 4 votes, so 1 node can fail.");
 });
 
 test("an even split has no majority, whatever was saved before it", () => {

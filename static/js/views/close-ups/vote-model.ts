@@ -40,8 +40,8 @@ const SENTENCES = {
   waiting: (params: Needs) => t("{n} of {all} nodes have saved the change. It takes {quorum}.", params),
   "can-lose": ({ spare, ...params }: Omit<Needs, "n"> & { spare: number }) =>
     many(
-      "A change needs {quorum} of {all} votes, so {n} more node can fail.",
-      "A change needs {quorum} of {all} votes, so {n} more nodes can fail.",
+      "A change needs {quorum} of {all} votes, so {n} node can fail.",
+      "A change needs {quorum} of {all} votes, so {n} nodes can fail.",
       spare,
       params,
     ),

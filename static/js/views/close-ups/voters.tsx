@@ -5,7 +5,7 @@ import { roleWord } from "../../cluster/wording.ts";
 import { t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
 import { useView } from "../figures/kit/view.ts";
-import { Crown, Icon, Stroke } from "../stage/icons.tsx";
+import { Crown, Stroke } from "../stage/icons.tsx";
 import { etcdLines, faultOf } from "../stage/model/members.ts";
 import { Power } from "../stage/parts.tsx";
 import type { PictureActions } from "../stage/view.ts";
@@ -50,7 +50,7 @@ export function Seats(props: { vote: Vote; tally: Tally; order: string[]; hasWir
             ) : isSaved ? (
               <Stroke name="check" stroke={CHECK} />
             ) : (
-              <Icon name="hand" />
+              <b>{seat + 1}</b>
             )}
           </i>
         ))}
