@@ -12,7 +12,9 @@ controls:
   start:
     kind: choice
     options: [/win, /cart, /cart/win, /cart/win/bike]
-    value: 'ingress("prize").exists ? object("Ingress", "prize").spec.rules[0].http.paths[0].path : ""'
+    value: >-
+      ingress("prize").paths.exists(p, p.startsWith("shop.local/"))
+      ? object("Ingress", "prize").spec.rules[0].http.paths[0].path : ""
     run: &route
       - &clear kubectl delete ingress prize --ignore-not-found
       - kubectl create ingress prize --class=nginx --rule=shop.local{value}'*=page:80'

@@ -169,11 +169,11 @@ def test_a_replayed_day_and_a_skip_keep_the_learners_lines(visit: Visit):
     tap(visitor, "On to Sunday")
     expect(page.locator("#morning")).to_be_visible()
 
-    tap(visitor, "Saturday", ".week-strip")
+    tap(visitor, "Sat", ".week-strip")
     tap(visitor, "Keep building", "#receipt")
     tap(visitor, "(Apply, and b|B)reak it again")
     expect(page.locator("#receipt")).to_be_visible()
-    tap(visitor, "Wednesday", ".week-strip")
+    tap(visitor, "Wed", ".week-strip")
 
     read(visitor, "plus the parts that you skipped")
     tap(visitor, "web", "#morning")

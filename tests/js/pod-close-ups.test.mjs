@@ -39,6 +39,13 @@ test("an app stays in a crowded picture while all of its pods are stopping", () 
   assert.deepEqual(openPodsOf(storeOf({ pod: pods }), ["web", "cart"]).map(({ app, count }) => [app, count]), [["web", 3], ["cart", 1]]);
 });
 
+test("two pods with three containers each leave no room for mount paths, so only the newer is drawn", () => {
+  const inside = { containers: [...containers, { name: "prize" }], volumes: [] };
+  const tables = { pod: { old: pod("old", { ready: true }), fresh: pod("fresh", { created: 2 }) }, inside: { old: inside, fresh: inside } };
+
+  assert.deepEqual(openPodsOf(storeOf(tables), ["web"], true).map(({ key }) => key), ["fresh"]);
+});
+
 test("the close-up follows a new pod once its own is stopping or out of date, but never an older sibling", () => {
   const follow = (old, template, fresh = {}) =>
     successorOf(storeOf({ pod: { old, sibling: pod("a"), fresh: pod("b", fresh) }, workload: { [WEB]: { containers: template } } }), { ...old, key: "old" }, ["old", "sibling"])?.key;

@@ -9,7 +9,7 @@ import { colorOf } from "../figures/kit/traffic.tsx";
 import { isServing, nameOf, useView } from "../figures/kit/view.ts";
 import { sum } from "../stage/model/scene.ts";
 import styles from "./ingress-lane.module.css";
-import type { Door, Rule } from "./ingress-model.ts";
+import { describeDeadEnd, type Door, type Rule } from "./ingress-model.ts";
 import { Cube, Signpost } from "./kit/art.tsx";
 import { type Road, Stop, STREET } from "./kit/roads.tsx";
 import { countEndpoints, podsBehind } from "./service-model.ts";
@@ -20,13 +20,16 @@ const CUBES_MAX = 6;
 const placesOf = (count: number): number[] => [...Array(count > CUBES_MAX ? 1 : count || 1).keys()];
 
 /** The winning rule's road is lit all the way from the customer. The others only have a crowd if it's failing. */
-export function roadsOf(rule: Rule, index: number, { isDown, winner }: Door, color: string, hasLane: boolean): Road[] {
+export function roadsOf(store: Tables, rule: Rule, index: number, { isDown, winner }: Door, hasLane: boolean): Road[] {
+  const color = colorOf(store, rule.serviceKey);
+  const isBroken = hasLane && Boolean(describeDeadEnd(store, rule));
   const look = winner ? (rule === winner ? "lit" : "faint") : undefined;
   const road = { color, look, isClosed: isDown || rule.isIgnored } as const;
   const stops = [`exit ${index}`, `front ${index}`];
   const served = look === "faint" ? 0 : rule.rps - rule.errors;
   return [
-    { ...road, stops: [...(rule === winner ? ["customer"] : []), "door", `${hasLane ? "lane" : "rule"} ${index}`] },
+    { ...road, stops: [...(rule === winner ? ["customer"] : []), "door", `${hasLane && !isBroken ? "lane" : "rule"} ${index}`] },
+    ...(isBroken ? [{ stops: [`rule ${index}`, `lane ${index}`], color: "var(--bad)", isClosed: true }] : []),
     ...(served >= RATE_MIN ? [{ ...road, stops, rate: served }] : []),
     ...(rule.errors >= RATE_MIN && !isDown ? [{ ...road, stops, rate: rule.errors, fails: true }] : []),
   ];

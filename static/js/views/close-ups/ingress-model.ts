@@ -104,7 +104,7 @@ export function describeDoor(store: Tables, url: Pick<URL, "hostname" | "pathnam
 }
 
 /** Say why a rule leads to no pod, or return "". */
-function describeDeadEnd(store: Tables, { serviceKey, service, port }: Rule): string {
+export function describeDeadEnd(store: Tables, { serviceKey, service, port }: Rule): string {
   const row = store.table("service")[serviceKey];
   if (!row) return t("The rule matches, but there’s no Service named {service}.", { service });
   if (row.type === "ExternalName") return "";

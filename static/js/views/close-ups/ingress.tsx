@@ -84,7 +84,7 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
       .toSorted((a, b) => Number(a.rule === winner) - Number(b.rule === winner))
       .flatMap(({ rule, i }) => [
         ...branchesOf(store, rule, i, door, visit?.page?.responder?.key),
-        ...roadsOf(rule, i, door, colorOf(store, rule.serviceKey), !aside),
+        ...roadsOf(store, rule, i, door, !aside),
       ]),
     ...(call
       ? [{ stops: ["call", `lane ${called}`], color: colorOf(store, call.service), isClosed: call.hasFailed }]

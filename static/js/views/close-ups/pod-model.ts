@@ -9,6 +9,8 @@ import { byAge } from "../stage/model/pods.ts";
 
 /** More open pods than this don't fit on a phone. With their volumes, one fewer does. */
 const PODS_MAX = 3;
+/** With more containers than this side by side, their mount paths don't fit either. */
+const MOUNTS_MAX = 4;
 const LOCAL_HOST = /^(localhost|127\..*|\[?::1\]?)$/;
 const HELPER = { name: "logs", image: "shop.local/v2/logs:2.0" };
 const HELPER_VOLUME = "log-files";
@@ -63,17 +65,20 @@ function templateOf(store: Tables, app: string): OpenPod[] {
 
 /** Return some apps' pods. If there are too many, those that are stopping go first, unless their app has no others, and then those that look alike share a drawing. */
 export function openPodsOf(store: Tables, apps: string[], hasVolumes = false): OpenPod[] {
-  const room = hasVolumes ? PODS_MAX - 1 : PODS_MAX;
+  const fit = (pods: OpenPod[]) =>
+    hasVolumes
+      ? pods.length < PODS_MAX && pods.flatMap(({ containers }) => containers).length <= MOUNTS_MAX
+      : pods.length <= PODS_MAX;
   const all = apps.flatMap((app) => {
     const pods = allPods(store).filter((pod) => pod.app === app);
     return pods.length ? pods.map((pod) => openPod(store, pod)) : templateOf(store, app);
   });
-  if (all.length <= room) return all;
+  if (fit(all)) return all;
   const isStaying = ({ pod }: OpenPod) => !pod?.deleting;
   const staying = all.filter(
     (each) => isStaying(each) || !all.some((other) => other.app === each.app && isStaying(other)),
   );
-  if (staying.length <= room) return staying;
+  if (fit(staying)) return staying;
   const groups = new Map<string, OpenPod>();
   for (const each of staying) {
     const look = JSON.stringify([each.app, each.containers.map(({ image }) => image), each.volumes, each.pod?.ready]);
@@ -82,7 +87,7 @@ export function openPodsOf(store: Tables, apps: string[], hasVolumes = false): O
   }
   const looks = [...groups.values()];
   // During a rollout, each app's newest pods are the ones that will stay.
-  return looks.length <= room ? looks : apps.flatMap((app) => looks.findLast((each) => each.app === app) ?? []);
+  return fit(looks) ? looks : apps.flatMap((app) => looks.findLast((each) => each.app === app) ?? []);
 }
 
 /** Return the pod that takes another's place: one that its workload has created since `known`, once the first is stopping or out of date. */

@@ -34,9 +34,9 @@ export function useVisit(wanted: string | undefined, words: string[]): Visit | n
   const isWaiting = words.includes("later") && !explains && isAwaited(store, wanted);
   const { tab, isStale } = useTab(isWaiting ? undefined : wanted);
   const lastTested = useRef("");
-  // A new question is about the lesson's address, and not one that the learner has tried since.
+  // A question and its answer are about the lesson's address, and not one that the learner has tried since.
   useLayoutEffect(() => {
-    if (!explains && tab?.history.length) void tab.preview(wanted);
+    if (tab?.history.length) void tab.preview(wanted);
   }, [explains]);
   if (!wanted) return null;
   // A check begins without any requests, so the last address stays until it has some.
