@@ -60,7 +60,7 @@ export function Pods({ view, blocks, capacity, before, after }: Props): VNode {
               {...props[i]}
               class={styles.pod}
               title={block.label}
-              aria-label={view.actionName?.(key, text) ?? (capacity ? block.label : undefined)}
+              aria-label={view.actionName?.(key, text)}
               style={{ "--guest": guest && share(guest, 1) }}
               data-phase={status}
               data-marks={marks.join(" ") || undefined}
