@@ -77,6 +77,10 @@ def _start_cue(room: Classroom, sheet: Sheet) -> None:
     elif cue.restart is not None and room.pins:
         # Before the first cue, the lab is already new.
         lab_control.switch_shared_lab(room, lab_control.open_lab(sheet, room.cue).lab)
+    elif (cue.parts or cue.question) and lab_control.has_left_script(room):
+        # A scene's questions and notes are about the lab that its own cues made.
+        bookmarks.keep_present(room)
+        lab_control.return_to_pin(room, *room.pins[lab_control.SCRIPT_PIN])
     if cue.bookmark:
         bookmarks.add_moment(room, cue.bookmark)
     lab_control.pin_shared_lab(room, str(room.cue))

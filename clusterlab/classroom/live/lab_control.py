@@ -26,7 +26,7 @@ from clusterlab.runtime import actors
 from clusterlab.runtime.labs import forks, lifecycle
 from clusterlab.runtime.messaging import mailbox
 from clusterlab.runtime.mirror import mirror_store
-from clusterlab.runtime.models import Lab, Link
+from clusterlab.runtime.models import JournalEntry, Lab, Link, Pin
 from clusterlab.transactions import unlocked
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.runner import Snapshot
@@ -34,6 +34,8 @@ from simulation.scenarios.runner import Snapshot
 log = logging.getLogger(__name__)
 SELF_PACED_PIN = "own"
 """The pin at which self-paced work starts."""
+SCRIPT_PIN = "script"
+"""The pin at which a scene's own cues last left the shared lab."""
 SKIP_SCENE = {"pace": HURRIED_PACE, "final_speed": SKIP_SPEED}
 """Fast-forwards a lab as soon as its lines have been typed."""
 
@@ -116,7 +118,7 @@ def rewind_to_cue(room: Classroom, sheet: Sheet) -> None:
 
 def forget_later_cues(room: Classroom) -> None:
     """Drop the pins after the current cue, so that those cues start from the current lab."""
-    later = {each for each in room.pins if each != SELF_PACED_PIN and int(each) > room.cue}
+    later = {each for each in room.pins if each.isdigit() and int(each) > room.cue}
     room.pins = {each: kept for each, kept in room.pins.items() if each not in later}
 
 
@@ -152,6 +154,19 @@ def play_cue(room: Classroom, sheet: Sheet, place: int) -> None:
             room.scene = number
             return
     stop_skipping(room)
+    if sheet.scenes and (cue.parts or sheet.scene_at(room.cue).first_cue == room.cue):
+        pin_shared_lab(room, SCRIPT_PIN)
+
+
+def has_left_script(room: Classroom) -> bool:
+    """Return whether someone has changed the shared lab since a scene's own cues last did."""
+    lab, name = room.pins.get(SCRIPT_PIN, ("", ""))
+    seq = Pin.objects.filter(lab=lab, name=name).values_list("seq", flat=True).first()
+    # After Undo or a bookmark, the pin is on a timeline that the class has left.
+    if seq is None or room.link is None or room.link.lab_id != lab:
+        return False
+    entries = JournalEntry.objects.filter(lab=lab, seq__gt=seq)
+    return entries.exclude(actor=actors.CLASS_ACTOR).exists()
 
 
 def stop_skipping(room: Classroom) -> None:

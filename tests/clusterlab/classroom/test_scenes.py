@@ -7,6 +7,7 @@ from clusterlab.classroom.permissions import LEARNER
 from clusterlab.content.sheets import registry
 from clusterlab.content.sheets.loader import parse_sheet
 from clusterlab.content.sheets.scene_lists import choose_scenes
+from clusterlab.runtime.messaging import mailbox
 from tests.support.server.classroom import Hall, copy_of, is_on, taught
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -18,6 +19,13 @@ def a_class(*scenes: str) -> Hall:
 
 def go_to_scene(hall: Hall, number: int) -> None:
     assert hall.do("jump", cue=hall.state()["scenes"][number]["cue"]) == ""
+
+
+def improvise(hall: Hall, node: str) -> None:
+    link, body = hall.room.link, {"do": "power-off", "node": node}
+    mailbox.post(link.lab_id, mailbox.Message("command", "improvised", link.actor, "", body))
+    hall.serve()
+    assert not is_on(hall, node)
 
 
 def test_the_next_scene_has_its_own_lab_under_the_same_links() -> None:
@@ -59,6 +67,28 @@ def test_a_new_scene_brings_students_back_from_their_copies() -> None:
     go_to_scene(hall, 1)
 
     assert hall.state()["mode"] == "together"
+
+
+@pytest.mark.parametrize("presses", [0, 1])
+def test_a_scenes_next_question_or_command_undoes_what_was_improvised(presses: int) -> None:
+    hall = a_class("a-node-dies")
+    for _ in range(presses):
+        hall.do("next")
+    improvise(hall, "worker-1")
+
+    while is_on(hall, "worker-3"):
+        hall.do("next")
+
+    assert is_on(hall, "worker-1")
+    assert [each["after"] for each in hall.state()["moments"]] == ["power-off worker-1"]
+
+
+def test_a_scene_that_follows_its_script_stays_in_one_lab() -> None:
+    hall = a_class("consensus")
+    lab = hall.room.link.lab_id
+
+    assert taught(hall) == []
+    assert hall.room.link.lab_id == lab
 
 
 def test_saving_a_class_keeps_what_was_improvised_in_its_scene() -> None:
