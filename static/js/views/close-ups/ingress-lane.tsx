@@ -28,7 +28,10 @@ export function roadsOf(store: Tables, rule: Rule, index: number, { isDown, winn
   const stops = [`exit ${index}`, `front ${index}`];
   const served = look === "faint" ? 0 : rule.rps - rule.errors;
   return [
-    { ...road, stops: [...(rule === winner ? ["customer"] : []), "door", `${hasLane && !isBroken ? "lane" : "rule"} ${index}`] },
+    {
+      ...road,
+      stops: [...(rule === winner ? ["customer"] : []), "door", `${hasLane && !isBroken ? "lane" : "rule"} ${index}`],
+    },
     ...(isBroken ? [{ stops: [`rule ${index}`, `lane ${index}`], color: "var(--bad)", isClosed: true }] : []),
     ...(served >= RATE_MIN ? [{ ...road, stops, rate: served }] : []),
     ...(rule.errors >= RATE_MIN && !isDown ? [{ ...road, stops, rate: rule.errors, fails: true }] : []),

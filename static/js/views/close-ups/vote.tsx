@@ -76,7 +76,13 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
               buildings.map(
                 ([name, names]) =>
                   names.length > 0 && (
-                    <div key={name} class={styles.side} style={{ "--span": names.length }} data-building={name} data-outvoted={isOutvoted(names) || undefined}>
+                    <div
+                      key={name}
+                      class={styles.side}
+                      style={{ "--span": names.length }}
+                      data-building={name}
+                      data-outvoted={isOutvoted(names) || undefined}
+                    >
                       {names.map((each) => (
                         <Member key={each} name={each} vote={vote} showsLeader={showsLeader} />
                       ))}
