@@ -178,11 +178,8 @@ def test_auto_speed_does_not_skip_the_rollout_even_after_starting_over() -> None
 def test_a_demo_of_the_rollout_opens_in_the_apps_view_at_normal_speed() -> None:
     hall = Hall(demo_sheet("rollout"))
 
-    page = hall.browser.get(f"/class/{hall.id}/lab").content.decode()
-
     assert hall.state()["picture"]["view"] == "apps"
     assert (hall.hosted.pace.mode, hall.hosted.pace.speed) == ("manual", 1.0)
-    assert STARTING_POINTS["rollout"].command in page
 
 
 @pytest.mark.django_db

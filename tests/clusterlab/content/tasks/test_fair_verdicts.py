@@ -85,7 +85,7 @@ def test_powering_off_a_pods_node_skips_a_node_that_is_already_off():
     [
         (28, [patch("{app}", "minReadySeconds", 15), "wait 10m"]),
         (15, [patch("web", "minReadySeconds", 30)]),
-        (9, [patch("{app}", "minReadySeconds", 70)]),
+        (9, [patch("raffle", "minReadySeconds", 70)]),
         (
             23,
             [patch("{app}", "template/spec/containers/0/readinessProbe/initialDelaySeconds", 120)],
@@ -207,7 +207,7 @@ def test_a_native_sidecar_passes():
             "path": "/spec/template/spec/initContainers/0",
         },
     ]
-    line = f"kubectl patch deploy {{app}} --type=json -p '{json.dumps(move)}'"
+    line = f"kubectl patch deploy raffle --type=json -p '{json.dumps(move)}'"
 
     assert failures(*challenge(9), line) == []
 
