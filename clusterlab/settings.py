@@ -391,6 +391,8 @@ STORAGES = {
     "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
     "staticfiles": {"BACKEND": "servestatic.storage.CompressedStaticFilesStorage"},
 }
+# At its default level, Zstandard makes larger files than gzip does. Higher levels would slow a first start.
+SERVESTATIC_ZSTD_LEVEL = 9
 SERVESTATIC_AUTOREFRESH = DEBUG
 
 SECURE_CONTENT_TYPE_NOSNIFF = True

@@ -188,7 +188,7 @@ class Connect extends Component {
   command(text, isPlaceholder = false) {
     return h("div", { class: `connect-command ${isPlaceholder ? "connect-placeholder" : ""}` },
       h("code", null, text),
-      h("button", { type: "button", disabled: isPlaceholder, "aria-label": t("Copy {command}", { command: text }), onclick: () => this.copyCommand(text) },
+      h("button", { type: "button", disabled: isPlaceholder, "aria-label": this.state.copied === text ? undefined : t("Copy {command}", { command: text }), onclick: () => this.copyCommand(text) },
         this.state.copied === text ? t("Copied") : t("Copy")));
   }
 
