@@ -27,8 +27,7 @@ from tests.support.server.update_guide import commands
 
 LESSON = "lessons/07-a-node-dies"
 """One is enough, and each new release parses all of its lessons again."""
-CONTENT = (LESSON, "week", "classes")
-PARTS = ("manage.py", "clusterlab", "simulation", *CONTENT, "static", "templates", "locale")
+PARTS = ("manage.py", "clusterlab", "simulation", LESSON, "week", "static", "templates", "locale")
 SETTINGS = Path("tests/support/server/settings.py")
 AS_ANYBODY = ("-c", "user.name=a", "-c", "user.email=a@example.org")
 CREATE_COURSE = """
@@ -167,7 +166,8 @@ def seen(checkout: Checkout, lab: Viewer) -> tuple[list[str], bool]:
 
 def signed_in_instructor(checkout: Checkout) -> Visitor:
     instructor = Visitor(f"http://127.0.0.1:{checkout.port}")
-    form = instructor.opener.open(f"{instructor.site}/teach").geturl()
+    # Teach itself lists the chapter's scenes, whose lessons this checkout lacks.
+    form = instructor.opener.open(f"{instructor.site}/teach/courses/cloud/grades.csv").geturl()
     instructor.post(form.removeprefix(instructor.site), username="instructor", password="secret")
     return instructor
 
