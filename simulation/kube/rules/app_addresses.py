@@ -113,7 +113,9 @@ def _parse(text: str) -> Iterator[tuple[Address, bool]]:
         scheme = url["scheme"]
         if scheme in SCHEME_PORTS:
             for each in _hosts(url["hosts"], SCHEME_PORTS[scheme]):
-                yield each._replace(is_http=scheme == "http"), False
+                # A web address on localhost is usually the app's own, or a link for people.
+                if each.host != LOCALHOST or scheme not in ("http", "https", "ws", "wss"):
+                    yield each._replace(is_http=scheme == "http"), False
     text = URL.sub(" ", text)
     if dsn := GO_DSN.fullmatch(text):
         yield from ((each, False) for each in _hosts(dsn["hosts"]))

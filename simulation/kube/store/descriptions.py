@@ -28,9 +28,7 @@ def leads_nowhere(store: Store, pod: Pod, address: Address) -> bool:
         sidecars = (each for each in pod.spec.init_containers if each.restart_policy == "Always")
         app, *others = (*pod.spec.containers, *sidecars)
         is_own = any(each.container_port == address.port for each in app.ports)
-        # An HTTP address on localhost is usually the app's own, or a link for people.
-        is_store = address.is_host and not address.is_http
-        return is_store and not (others or is_own or pod.spec.host_network)
+        return address.is_host and not (others or is_own or pod.spec.host_network)
     namespace, _, name = address.locate(pod.metadata.namespace)[0].partition("/")
     # A known Service's name in an unknown namespace is a typo, unless that namespace could be a country's domain.
     is_typo = len(namespace) > 2 and store.get(Service, f"{pod.metadata.namespace}/{name}")

@@ -177,7 +177,7 @@ def test_a_typo_is_still_a_doubt_if_the_annotation_names_the_service():
 @pytest.mark.parametrize(
     "change",
     [
-        "set env deploy/api DB_HOST=postgres.acme.io FRONTEND_URL=http://localhost:3000",
+        "set env deploy/api DB_HOST=postgres.acme.io FRONTEND_URL=https://localhost:3000",
         "set env deploy/api DB_HOST=postgres.kr API_HOST=localhost API_PORT=8000",
         """patch deploy/api -p '{"spec":{"template":{"spec":{"containers":[{"name":"proxy","image":"acme/sql-proxy:2"},"""
         """{"name":"api","env":[{"name":"DB_HOST","value":"localhost"}]}]}}}}'""",
