@@ -35,3 +35,10 @@ test("an overload says that it rests on a guessed capacity", () => {
   assert.deepEqual(keysOf({}, overload), ["overloaded", "requests-fail", "guessed-capacity"]);
   assert.deepEqual(keysOf({ guessed_rps: 0 }, overload), ["overloaded", "requests-fail"]);
 });
+
+test("a caption about another cause doesn't rest on the guessed capacity", () => {
+  const cause = (cause, n) => ({ cause, service: API, failed: { api: n }, nodes: [], pods: [] });
+  const harm = { slow: cause("overloaded", 10_000), down: cause("cable", 30_000) };
+
+  assert.deepEqual(keysOf({}, { harm, failed: { overloaded: 40_000 } }), ["cable", "requests-fail"]);
+});

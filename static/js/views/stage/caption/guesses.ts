@@ -27,8 +27,9 @@ export function doubted(store: Tables): Report | undefined {
 
 /** Return what has to be added to claims that rest on a guess. */
 export function caveat(store: Tables, claims: Claim[]): Claim[] {
+  const namesOverload = claims.some(({ key }) => key === "overloaded" || key === "survivors-overloaded");
   const overloaded = Object.values(store.table("harm"))
-    .filter((harm) => harm.overloaded || harm.cause === "overloaded")
+    .filter((harm) => namesOverload && (harm.overloaded || harm.cause === "overloaded"))
     .map(({ service }) => service);
   const served = rowsOf(store).filter(({ services }) => services.length);
   const scaled = claims.find(({ key }) => key === "autoscaled")?.params as { name: string } | undefined;
