@@ -45,7 +45,7 @@ def check_an_outage_is_predicted_played_and_undone(presenter: Visitor, viewer: V
     expect_large_text(presenter)
 
     press("h")
-    expect(stage).not_to_contain_text(re.compile("hasn’t noticed|NotReady in|evicted"))
+    expect(stage).not_to_contain_text(re.compile("hasn’t noticed|NotReady in|gives up"))
     expect(stage).to_contain_text("worker-3 lost power")
     press("h")
     press("PageDown")

@@ -123,7 +123,7 @@ function plane(roles, writes = true) {
 }
 
 test("whatever is healthy shows only its name", () => {
-  const { rows, workloads, traffic, plane: { title } } = sceneOf(lab(SHOP));
+  const { rows, workloads, traffic, plane: { title } } = sceneOf(lab(SHOP), { controls: {} });
   assert.deepEqual(rows.flatMap(({ notes, figures, tags, blocks }) => [...notes, ...figures, ...tags, ...blocks.flatMap(({ badge, detail }) => badge ?? detail ?? [])]), []);
   assert.deepEqual(workloads.map(({ lines }) => wordsOf(lines)), [["web"], ["pay"]]);
   assert.deepEqual(traffic.services.flatMap(({ badge, details }) => badge ?? details), []);
@@ -176,7 +176,7 @@ test("in a lesson, a pod is only new during the step that created it", () => {
 
 test("the caption stops introducing the picture once the user has acted", () => {
   const story = { 1: { at: 1, action: true, reason: { key: "asked", params: {} } } };
-  assert.match(sceneOf(lab(SHOP)).caption.next, /drawn as a cube/);
+  assert.match(sceneOf(lab(SHOP)).caption.next, /Each cube is a pod/);
   assert.equal(sceneOf(withTables(lab(SHOP), { story })).caption.next, "");
 });
 
@@ -195,8 +195,8 @@ test("a pod that waits for its flight isn't called stuck", () => {
     const { queue } = sceneOf({ ...store, beat });
     return [...wordsOf(queue.card.lines), queue.blocks[0].badge];
   };
-  assert.deepEqual(words({ kind: "flight", pods: [] }), ["Scheduler", undefined]);
-  assert.deepEqual(words(null), ["Scheduler", "no worker is suitable", "Pending"]);
+  assert.deepEqual(words({ kind: "flight", pods: [] }), ["New pods", undefined]);
+  assert.deepEqual(words(null), ["New pods", "no worker is suitable", "Pending"]);
 });
 
 test("a Deployment's slots show what the control plane believes", () => {
@@ -215,9 +215,25 @@ test("a large cluster's slots also show the pods that are wrongly listed as read
   assert.deepEqual(workloadOf(sceneOf(store, { explains: false }), "web").slots, [["up", 2]]);
 });
 
-test("a dead worker shows both waits", () => {
-  const { notes, countdown } = sceneOf(lab(SHOP, { dead: "worker-2" })).rows[1];
-  assert.deepEqual([...wordsOf([notes]), textAt(countdown.text, NOW), countdown.then], ["Off", "listed as Ready", "NotReady in 0:40", "evicted 5:00 later"]);
+test("a Deployment's card says how many pods it wants and has", () => {
+  const wordsFor = (pods) => {
+    const store = lab(pods);
+    store.table("workload")["default/Deployment/web"].wanted = 2;
+    return wordsOf(workloadOf(sceneOf(store), "web").lines)[1];
+  };
+  assert.equal(wordsFor(SHOP), "Want 2, have 2");
+  assert.equal(wordsFor(SHOP.slice(1)), "Want 2, have 1");
+  assert.equal(wordsFor([...SHOP.slice(1), pod("web-c", "worker-1", { ready: false })]), "Want 2, have 1 ready");
+});
+
+test("a dead worker has the only clock, and Kubernetes has one voice until Details is on", () => {
+  const store = lab(SHOP, { dead: "worker-2" });
+  store.tables.office["kube-controller-manager"] = { holder: "cp-1", lost: false };
+  const { rows: [, { notes, countdown }], speech } = sceneOf(store);
+  assert.deepEqual([...wordsOf([notes]), textAt(countdown.text, NOW)], ["Off", "listed as Ready", "NotReady in 0:40"]);
+  assert.deepEqual([speech.speaker, speech.text], ["Kubernetes", "worker-2 has gone quiet. I still list it as Ready."]);
+  const detailed = sceneOf({ ...store, hasDetails: true });
+  assert.deepEqual([detailed.speech.speaker, wordsOf(detailed.queue.card.lines)[0]], ["Node controller", "Scheduler"]);
 });
 
 test("a recovery says what it cost, and stays finished when an app is scaled up", () => {
@@ -463,13 +479,14 @@ test("a lesson's focus mutes the other pods, but leaves none out", () => {
   assert.deepEqual(scene.traffic.services.map(({ key }) => key), ["default/pay"]);
 });
 
-test("the autoscaler shows the measured usage, and says when pods without metrics hold it back", () => {
-  const text = (fields) => {
+test("the autoscaler shows the measured usage, and Details says when pods without metrics hold it back", () => {
+  const text = (fields, hasDetails = true) => {
     const sums = [{ metric: "cpu", percent: true, target: 50, measured: 130, used: 130, kept: "", missing: 0, unready: 0, trouble: "", ...fields }];
     const autoscaler = { "default/web": { ns: "default", name: "web", workload: "default/Deployment/web", min: 4, max: 10, sums } };
-    return wordsOf(workloadOf(sceneOf(withTables(lab(SHOP), { autoscaler })), "web").autoscalers[0].lines);
+    return wordsOf(workloadOf(sceneOf({ ...withTables(lab(SHOP), { autoscaler }), hasDetails }), "web").autoscalers[0].lines);
   };
   assert.deepEqual(text({ used: 32, missing: 3, kept: "contradicted" }), ["Autoscaler 4–10", "CPU 130%, target 50%", "No metrics: 3 pods count as 0%"]);
+  assert.deepEqual(text({ used: 32, missing: 3, kept: "contradicted" }, false), ["Autoscaler 4–10", "CPU 130%, target 50%"]);
   assert.deepEqual(text({ used: 97, missing: 1 }), ["Autoscaler 4–10", "CPU 130%, target 50%"]);
   assert.deepEqual(text({ measured: 20, used: 80, missing: 3, kept: "contradicted" }), ["Autoscaler 4–10", "CPU 20%, target 50%"]);
 });

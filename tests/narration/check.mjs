@@ -6,7 +6,6 @@ import { createInterface } from "node:readline";
 import { Director } from "../../static/js/core/director.ts";
 import { apply } from "../../static/js/state/fold.js";
 import { buildScene } from "../../static/js/views/stage/model/build.ts";
-import { textAt } from "../../static/js/views/stage/model/scene.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
 import { setOpened } from "../../static/js/words.js";
 import { CONTROL_LAWS } from "./control-laws.mjs";
@@ -68,9 +67,9 @@ function judge(law, screens) {
   return { applied, violations };
 }
 
-const quote = (speech, at) => (speech ? ` (${speech.speaker}: ${textAt(speech.text, at)})` : "");
-const wordsOf = ({ text, readAt, scene: { caption, speech } = {} }) =>
-  text ?? `[${caption.level || "calm"}] ${caption.happened} ${caption.next}`.trim() + quote(speech, readAt);
+const quote = (speech) => (speech ? ` (${speech.speaker}: ${speech.text})` : "");
+const wordsOf = ({ text, scene: { caption, speech } = {} }) =>
+  text ?? `[${caption.level || "calm"}] ${caption.happened} ${caption.next}`.trim() + quote(speech);
 const totals = { visits: 0, frames: 0, broken: 0 };
 const applied = Object.fromEntries(Object.keys(LAWS).map((name) => [name, 0]));
 const unproven = new Set(process.argv.includes("--plant") ? Object.keys(LAWS) : []);

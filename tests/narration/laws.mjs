@@ -111,7 +111,7 @@ export const LAWS = {
     *check({ scene, truth: { deployments } }) {
       for (const { row, lines } of scene.workloads.filter((each) => deployments[each.row.name])) {
         const [ready, updated] = deployments[row.name];
-        const expected = { replicas: ready, rollout: `${updated}/${ready.split("/")[1]}`, "phase-ghost": ready.split("/")[0] };
+        const expected = { replicas: ready.split("/").toReversed().join("/"), rollout: `${updated}/${ready.split("/")[1]}`, "phase-ghost": ready.split("/")[0] };
         for (const { term, text } of lines.flat()) if (expected[term]) yield [`${row.name}: ${text}`, numbersIn(text) === expected[term]];
       }
     },

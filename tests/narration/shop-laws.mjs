@@ -1,6 +1,6 @@
 // The laws of the streams, piles, shutters, protections and spoken lines. They have the same form as those in laws.mjs.
 
-import { textAt } from "../../static/js/views/stage/model/scene.ts";
+import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
 import { RATE_MIN, isDown, judgeSentence, total } from "./claims.mjs";
 import { blocksOf, corrupt } from "./laws.mjs";
 import { NETWORK_LAWS } from "./network-laws.mjs";
@@ -183,17 +183,18 @@ export const SHOP_LAWS = {
       const { speech } = screen.scene;
       if (!speech) return;
       const [speaker, check] = LINES[speech.key] ?? [];
-      yield [`the speaker of ${speech.key}`, speech.speaker === speaker && screen.truth.writes];
+      const inDetails = screen.redraw({}, { setup: { layers: [...WHOLE_LAB.layers, "details"] } }).speech;
+      yield [`the speaker of ${speech.key}`, speech.speaker === "Kubernetes" && inDetails?.speaker === speaker && screen.truth.writes];
       yield* judgeSentence(speech.key, check, speech.params, screen);
     },
     plant: corrupt("service", () => ({ target_ports: [1] })),
   },
 
   "a spoken line never repeats the caption": {
-    *check({ scene: { speech, caption }, readAt }) {
+    *check({ scene: { speech, caption } }) {
       if (!speech) return;
       const written = sentencesOf(`${caption.happened} ${caption.next}`.trim());
-      yield [speech.key, !sentencesOf(textAt(speech.text, readAt)).some((spoken) => written.some((each) => areAlike(spoken, each)))];
+      yield [speech.key, !sentencesOf(speech.text).some((spoken) => written.some((each) => areAlike(spoken, each)))];
     },
     plant: ({ scene }) => ({ scene: { ...scene, speech: scene.speech && { ...scene.speech, text: scene.caption.happened } } }),
   },

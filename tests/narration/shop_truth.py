@@ -25,9 +25,6 @@ def reality(world):
         "ports": _open_ports(world),
         "stopping": sorted({each.owner for each in _processes(world) if each.stopping}),
         "refused": sorted({f"{each[2]}/{each[1]}" for each in refusals if each}),
-        "heardAt": {
-            n: e.last_renewal for n, e in world.heartbeats.state.leases.items() if not e.renewing
-        },
         "autoscalers": {
             each.spec.scale_target_ref.name: {"max": each.spec.max_replicas}
             | {

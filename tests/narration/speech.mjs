@@ -29,7 +29,7 @@ export const LINES = {
   "refuses-eviction": ["API server", (truth, { app }) => podsOfApp(truth, app).some((pod) => isRefused(truth, pod))],
   "no-heartbeat": [
     "Node controller",
-    (truth, { node, since }) => isSilent(truth, node) && truth.heardAt[node] === since && truth.nodes.includes(node) && !truth.notReady.includes(node),
+    (truth, { node }) => isSilent(truth, node) && truth.nodes.includes(node) && !truth.notReady.includes(node),
   ],
   "counts-lost-pods": [
     "ReplicaSet controller",

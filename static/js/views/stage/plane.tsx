@@ -8,8 +8,8 @@ import { short, t } from "../../words.js";
 import { CardView } from "./card.tsx";
 import { Protections } from "./clerk.tsx";
 import { Members } from "./members.tsx";
-import { type Queue, type Scene, sum, textAt, type Workload } from "./model/scene.ts";
-import { highlightProps, isSelected, keepSelection, Lines, say, selectProps, Tags } from "./parts.tsx";
+import { type Queue, type Scene, sum, type Workload } from "./model/scene.ts";
+import { highlightProps, isSelected, keepSelection, Lines, selectProps, Tags } from "./parts.tsx";
 import styles from "./plane.module.css";
 import { Pods } from "./pods.tsx";
 import { has, type View } from "./view.ts";
@@ -65,8 +65,7 @@ export function PlaneView({
       )}
       {speech && (
         <p class={styles.speech} data-speech={speech.key}>
-          <small data-term={speech.term}>{speech.speaker}</small>{" "}
-          {say(view, (now) => keepNamesWhole(textAt(speech.text, now)))}
+          <small data-term={speech.term}>{speech.speaker}</small> {keepNamesWhole(speech.text)}
         </p>
       )}
       {plane && queue && <QueueView view={view} queue={queue} />}

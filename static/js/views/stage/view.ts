@@ -204,3 +204,7 @@ export interface View {
 
 export const has = ({ setup }: Pick<View, "setup">, ...layers: Layer[]): boolean =>
   layers.some((layer) => setup.layers.includes(layer));
+
+/** Kubernetes speaks with one voice, until Details or a lesson names its components. */
+export const namesComponents = (view: Pick<View, "setup">): boolean =>
+  has(view, "details") || Boolean(view.setup.isLesson);

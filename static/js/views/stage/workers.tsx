@@ -181,7 +181,6 @@ export function Worker({
             ) : (
               <span>{say(view, countdown.text)}</span>
             )}
-            {countdown.then && <span>{countdown.then}</span>}
           </p>
         ) : (
           row.hasGauge && !isSized && <Reservations view={view} row={row} longest={longest} />

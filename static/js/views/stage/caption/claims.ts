@@ -49,8 +49,8 @@ const SENTENCES = {
   "no-service": (params: Name) => t("The {name} Service doesn’t exist.", params),
   unready: (params: Name) => t("No {name} pod is ready.", params),
   unlisted: (params: Name) => t("{name} is running, but requests don’t reach it yet.", params),
-  stopping: (params: Name) => t("Requests still go to a {name} pod that’s shutting down.", params),
-  "not-listening": (params: Name) => t("Requests go to a {name} pod that isn’t listening.", params),
+  stopping: (params: Name) => t("One of {name}’s pods is shutting down, but still gets requests.", params),
+  "not-listening": (params: Name) => t("One of {name}’s pods gets requests, but isn’t listening.", params),
   cable: (params: Name) => t("A network fault is blocking the way to {name}.", params),
   overloaded: ({ name, limit }: Name & { limit?: number }) =>
     limit
@@ -80,11 +80,11 @@ const SENTENCES = {
       ? t("{n} workers have failed.", { n: number(names.length) })
       : t("{names} have failed.", { names: listed(names) }),
   "not-ready": (params: Name) => t("{name} is NotReady.", params),
-  evicted: (params: Name) => t("The pods on {name} were evicted.", params),
+  evicted: (params: Name) => t("Kubernetes gave up on {name}’s pods.", params),
   unnoticed: () => t("Kubernetes hasn’t noticed yet."),
   "partly-noticed": ({ n }: Names & Count) =>
     t("Kubernetes has marked {n} of these workers NotReady.", { n: number(n) }),
-  "no-controller": () => t("No controller can react right now."),
+  "no-controller": () => t("Kubernetes can’t react right now."),
   waits: ({ names, ms }: Names & { ms: number }) =>
     many(
       "Kubernetes waits {wait} in case it comes back.",
@@ -93,9 +93,9 @@ const SENTENCES = {
       { wait: lasting(ms) },
     ),
   "partly-evicted": ({ n }: Names & Count) =>
-    t("Kubernetes evicts one worker’s pods at a time: {n} so far.", { n: number(n) }),
-  "too-many": () => t("So many nodes are down that Kubernetes has paused evictions."),
-  tolerated: () => t("The pods tolerate that without a time limit, so they aren’t evicted."),
+    t("Kubernetes gives up on one worker at a time: {n} so far.", { n: number(n) }),
+  "too-many": () => t("So many nodes are down that Kubernetes holds off replacing their pods."),
+  tolerated: () => t("The pods tolerate that without a time limit, so Kubernetes keeps waiting."),
   deleted: () => t("Its Node was deleted, so Kubernetes removes its pods in about a minute."),
   unregistered: (params: Name) => t("{name} is no longer in the cluster.", params),
   "do-not-fit": ({ n }: Count) =>
@@ -163,7 +163,7 @@ const SENTENCES = {
   "power-on-worker": (params: Name) => t("Power on {name}, or scale down.", params),
   uncordon: (params: Name) => t("Uncordon {name}, or scale down.", params),
   "add-worker": () => t("Add a worker, or scale down."),
-  scheduling: () => t("The scheduler picks a worker for each new pod."),
+  scheduling: () => t("Kubernetes picks a worker for each new pod."),
   starting: () => t("New pods get requests once they’re ready."),
   "pull-fails": (params: Name & { image: string }) => t("{name} can’t download the image {image}.", params),
   "keeps-failing": (params: Name & { status: string }) => t("{name} keeps failing with {status}.", params),
@@ -174,7 +174,7 @@ const SENTENCES = {
   undo: (params: { command: string }) => t("The rollout is stuck. To go back, run {command}.", params),
   "undo-release": (params: { command: string }) =>
     t("The rollout is stuck. To find a revision to roll back to, run {command}.", params),
-  "kubelet-retries": () => t("The kubelet keeps retrying, with longer and longer pauses."),
+  "kubelet-retries": () => t("Kubernetes keeps retrying, with longer and longer pauses."),
   "rollout-stuck": (params: Name) => t("The rollout of {name} is stuck.", params),
   "rollout-paused": (params: Name) => t("The rollout of {name} is paused.", params),
   "pod-status": (params: Name & { status: string }) => t("The {name} pod’s status is {status}.", params),
@@ -197,8 +197,8 @@ const SENTENCES = {
     many("One worker runs {names}.", "{n} workers run {names}.", n, { names: listed(names) }),
   healthy: () => t("All apps are healthy."),
   "select-worker": () => t("Select a worker to see its pods."),
-  cubes: () => t("Each pod, drawn as a cube, is one running copy of an app."),
-  "try-power-off": () => t("Each pod, drawn as a cube, is one running copy of an app. Try powering off a worker."),
+  cubes: () => t("Each cube is a pod: a box that runs an app’s containers."),
+  "try-power-off": () => t("Each cube is a pod: a box that runs containers. Try powering off a worker."),
 };
 
 type Sentences = typeof SENTENCES;

@@ -9,7 +9,7 @@ import type { PodRow, Rows, Tables } from "../../../core/rows.ts";
 import { namesOf } from "../../../state/names.js";
 import { whyNotScheduled } from "../../../cluster/scheduling.js";
 import { many, t } from "../../../words.js";
-import { has, type View } from "../view.ts";
+import { has, namesComponents, type View } from "../view.ts";
 import { amount } from "./amounts.ts";
 import { leaseHolder } from "./members.ts";
 import { type Block, present, type Queue, type Resource, type Span } from "./scene.ts";
@@ -199,8 +199,9 @@ export function buildQueue(view: View, toBlock: (pod: PodRow) => Block): Queue |
   const isScheduler = has(view, "scheduler");
   // Outside the control plane, a tray that came and went would move the workers.
   if (!has(view, "scheduler", "queue") && !isBusy && !(pods.length && has(view, "control-plane"))) return undefined;
+  const isNamed = namesComponents(view) || whyNotScheduled(store);
   const title: Span = {
-    text: isScheduler ? t("Scheduler") : t("Not placed"),
+    text: !isScheduler ? t("Not placed") : isNamed ? t("Scheduler") : t("New pods"),
     term: isScheduler ? "scheduler" : "queue",
   };
   // A lesson's scale buttons find their Deployment here.

@@ -104,8 +104,6 @@ export interface Countdown {
   text: Text;
   term: string;
   due?: number;
-  /** What follows the wait. */
-  then?: string;
   /** How much of the wait has passed. */
   share?(now: number): number;
 }
@@ -189,7 +187,7 @@ export interface Speech {
   term: string;
   key: string;
   params: object;
-  text: Text;
+  text: string;
 }
 
 export interface Queue {

@@ -5,11 +5,11 @@
 
 import type { PodRow, Tables, WorkloadRow } from "../../../core/rows.ts";
 import { quorumOf } from "../../../core/quorum.ts";
-import { many, number, span, t } from "../../../words.js";
-import type { View } from "../view.ts";
+import { many, number, t } from "../../../words.js";
+import { namesComponents, type View } from "../view.ts";
 import { recentDecision } from "./deployment-history.ts";
 import { isFinished } from "./pods.ts";
-import type { Speech, Text } from "./scene.ts";
+import type { Speech } from "./scene.ts";
 
 type App = { app: string };
 type Counts = App & { wanted: number; counted: number };
@@ -30,14 +30,8 @@ const asked = ({ app, wanted }: Counts): string =>
 
 const LINES = {
   "refuses-eviction": (params: App) =>
-    t("Evicting this {app} pod would break its disruption budget, so I refuse.", params),
-  "no-heartbeat":
-    ({ node, since }: { node: string; since: number }): Text =>
-    (now) =>
-      t("No heartbeat from {node} for {span}. I still list it as Ready.", {
-        node,
-        span: span(Math.max(0, now - since)),
-      }),
+    t("Removing this {app} pod would break its disruption budget, so I refuse.", params),
+  "no-heartbeat": (params: { node: string }) => t("{node} has gone quiet. I still list it as Ready.", params),
   "counts-lost-pods": (params: Counts & { node: string }) =>
     `${asked(params)} ${t("I still count the ones on {node}, so I add none.", params)}`,
   "has-enough": (params: Counts) => `${asked(params)} ${many("There is {n}.", "There are {n}.", params.counted)}`,
@@ -49,7 +43,7 @@ const LINES = {
     many("By my last reading, {app} needs {n} pod.", "By my last reading, {app} needs {n} pods.", n, { app }),
   "at-maximum": ({ app, n }: App & { n: number }) =>
     t("I’d add more {app} pods, but my maximum is {n}.", { app, n: number(n) }),
-  "lists-ready": (params: App) => t("That {app} pod is Ready, so I list it as an endpoint.", params),
+  "lists-ready": (params: App) => t("That {app} pod is Ready, so it stays on my list for requests.", params),
   "leaves-out": (params: App) => t("I leave each {app} pod off the list until it’s Ready.", params),
   "has-removed": (params: App) => t("I no longer list that {app} pod as ready.", params),
   "lists-port": (params: App & { port: number }) =>
@@ -66,7 +60,7 @@ function quote<Key extends keyof Lines>(
   params: Parameters<Lines[Key]>[0],
 ): Speech {
   const { name, term } = SPEAKERS[speaker];
-  return { speaker: name(), term, key, params, text: (LINES[key] as (params: object) => Text)(params) };
+  return { speaker: name(), term, key, params, text: (LINES[key] as (params: object) => string)(params) };
 }
 
 const nameOf = (key: string): string => key.split("/").at(-1)!;
@@ -94,8 +88,8 @@ function refusedEviction(store: Tables): Speech | undefined {
 
 function lostNode(store: Tables): Speech | undefined {
   for (const [node, { phase, due }] of Object.entries(store.table("lost"))) {
-    const since = store.table("node")[node]?.heartbeat;
-    if (phase === "unnoticed" && due !== null && since) return quote("node", "no-heartbeat", { node, since });
+    const wasHeard = store.table("node")[node]?.heartbeat;
+    if (phase === "unnoticed" && due !== null && wasHeard) return quote("node", "no-heartbeat", { node });
   }
   const waiting = podsOf(store)
     .map(([, pod]) => pod)
@@ -168,7 +162,7 @@ function unreadyPod(store: Tables): Speech | undefined {
 }
 
 /** Without a quorum or a controller manager, nobody decides anything. A large lab has no rows for its pods. */
-export function speechOf({ store }: View): Speech | undefined {
+function decisiveLine(store: View["store"]): Speech | undefined {
   const isManaged = quorumOf(store).has && store.table("office")["kube-controller-manager"]?.lost === false;
   if (!isManaged || Object.keys(store.table("tile")).length) return undefined;
   return (
@@ -179,4 +173,9 @@ export function speechOf({ store }: View): Speech | undefined {
     replicaDecision(store) ??
     unreadyPod(store)
   );
+}
+
+export function speechOf(view: View): Speech | undefined {
+  const speech = decisiveLine(view.store);
+  return speech && !namesComponents(view) ? { ...speech, speaker: t("Kubernetes"), term: "control-plane" } : speech;
 }

@@ -6,8 +6,8 @@ import { nodeStatus, STATUS_OF_LETTER, statusWord } from "../../../cluster/statu
 import type { PodRow, Tables } from "../../../core/rows.ts";
 import { quorumOf } from "../../../core/quorum.ts";
 import { isMany } from "../../../cluster/size.ts";
-import { many, number, stopwatch, t } from "../../../words.js";
-import { has, type View } from "../view.ts";
+import { many, number, t } from "../../../words.js";
+import { has, namesComponents, type View } from "../view.ts";
 import { amount, freeOf, units } from "./amounts.ts";
 import { byAge, findShortage, isLeftOut, podKey, shorten } from "./pods.ts";
 import { type Block, type Countdown, present, type Resource, type Row, type Scene, type Span } from "./scene.ts";
@@ -122,7 +122,7 @@ function workerRow(
   const lost = store.table("lost")[name];
   const isSilent = !node || Boolean(lost);
   const foretells = view.explains && !view.isQuestionOpen && !view.hidesForecasts && has(view, "recovery");
-  const recovery = foretells && node && lost ? recoveryOf(store, name, blocks) : undefined;
+  const recovery = foretells && node && lost ? recoveryOf(view, name, blocks) : undefined;
   const lacksRoom = isUsable && machine.role === "worker" && wanted > free;
   const unreserved: Span = {
     text: t("{amount} unreserved", { amount: amount(resource, Math.max(0, free), Math.floor) }),
@@ -194,8 +194,9 @@ function usageOf(store: Tables, name: string): Span[] {
 }
 
 /** Say what a silent worker is waiting for: to be marked NotReady, and then for its pods to be evicted. */
-function recoveryOf(store: Tables, name: string, blocks: Block[]): { countdown?: Countdown; isOver?: boolean } {
-  const { fault, phase, due, toleration, tolerations } = store.table("lost")[name];
+function recoveryOf(view: View, name: string, blocks: Block[]): { countdown?: Countdown; isOver?: boolean } {
+  const { store } = view;
+  const { fault, phase, due, tolerations } = store.table("lost")[name];
   const hasPods = blocks.length > 0;
   // Pods that still run don't fade with their worker.
   const isOver = fault === "off" || fault === "booting" || !hasPods;
@@ -214,16 +215,14 @@ function recoveryOf(store: Tables, name: string, blocks: Block[]): { countdown?:
   const share = (now: number) => progress(timer, now);
   const countdown: Countdown =
     phase === "unnoticed"
-      ? {
-          text: (now) => t("NotReady in {left}", { left: timeLeft(due, now) }),
-          term: "notready",
-          then: hasPods && toleration !== null ? t("evicted {span} later", { span: stopwatch(toleration) }) : undefined,
-        }
+      ? { text: (now) => t("NotReady in {left}", { left: timeLeft(due, now) }), term: "notready" }
       : {
           text: (now) =>
-            new Set(Object.values(tolerations ?? {})).size > 1
-              ? t("First eviction in {left}", { left: timeLeft(due, now) })
-              : t("Pods evicted in {left}", { left: timeLeft(due, now) }),
+            !namesComponents(view)
+              ? t("Kubernetes gives up in {left}", { left: timeLeft(due, now) })
+              : new Set(Object.values(tolerations ?? {})).size > 1
+                ? t("First eviction in {left}", { left: timeLeft(due, now) })
+                : t("Pods evicted in {left}", { left: timeLeft(due, now) }),
           term: "evicted",
         };
   return { countdown: { ...countdown, due, share } };

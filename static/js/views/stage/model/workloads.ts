@@ -114,7 +114,7 @@ export function slotsOf(
 function statusOf(
   view: View,
   { wanted, updated, ready }: WorkloadRow,
-  { stale, old, isFrozen, isBlocked }: Counts,
+  { all, stale, old, isFrozen, isBlocked }: Counts,
 ): Span | undefined {
   const params = { ready: number(ready), wanted: number(wanted) };
   if (isFrozen)
@@ -130,16 +130,13 @@ function statusOf(
       term: "rollout",
     };
   const level = ready >= wanted ? "" : ready ? "warn" : "bad";
-  if (has(view, "replicas", "template") || (has(view, "basics") && (level || view.setup.apps?.length)))
-    return {
-      text: t("wants {wanted}, has {count} ready", { ...params, count: params.ready }),
-      level,
-      term: "replicas",
-    };
-  return level ? { text: t("{ready} of {wanted} ready", params), level, term: "replicas" } : undefined;
+  // Below the control plane's nodes, room is short, and the scale buttons already have a healthy workload's number.
+  if (!level && view.controls && has(view, "members") && !has(view, "replicas", "template")) return undefined;
+  const text = all > ready ? t("Want {wanted}, have {ready} ready", params) : t("Want {wanted}, have {ready}", params);
+  return { text, level, term: "replicas" };
 }
 
-function autoscalerCard({ setup }: View, { ns, name, min, max, sums: [sum] }: AutoscalerRow): Card {
+function autoscalerCard(view: View, { ns, name, min, max, sums: [sum] }: AutoscalerRow): Card {
   const reading: Span | undefined = sum?.trouble
     ? { text: t("no metrics"), level: "warn" }
     : !sum?.percent
@@ -161,7 +158,7 @@ function autoscalerCard({ setup }: View, { ns, name, min, max, sums: [sum] }: Au
     lines: present<Span[]>(
       present<Span>({ text: `${t("Autoscaler")} ${min}–${max}` }, reading),
       idle > 0 &&
-        !setup.isLesson && [
+        has(view, "details") && [
           { text: many("No metrics: {n} pod counts as 0%", "No metrics: {n} pods count as 0%", idle), level: "warn" },
         ],
     ),
