@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable
+from copy import deepcopy
 from operator import is_not
 
 from simulation.chaos.blame import AttributedFailure, FailureAttributor
@@ -70,6 +71,20 @@ class Monitor(Observer):
         self._apps, self.blame = apps, FailureAttributor(world, kind, apps)
         self._seen: tuple[object, ...] = ()
         self._on_change = on_change
+        self.on_outage: Callable[[int], None] = lambda earlier: None
+        """Is called when an app's outage begins, with the number of its earlier ones."""
+
+    def fork(self, world: TerminalWorld, on_change: Callable[[], None]) -> Monitor:
+        """Return a monitor that carries on in a copy of the lab. This one must be up to date."""
+        fork = Monitor(world, "", self._apps, on_change)
+        # Rates are compared by identity, so the copy's own take their place.
+        originals, copies = (self._world, *self._current_rates()), (world, *fork._rates)
+        replacements = dict(zip(map(id, originals), copies, strict=True))
+        fork.watch, fork.tallies, fork.blame = deepcopy(
+            (self.watch, self.tallies, self.blame), replacements
+        )
+        fork.elapsed, fork._seen = self.elapsed, self._seen
+        return fork
 
     def next_stop(self, limit: Instant) -> None:
         """Measure again if anything has changed."""
@@ -92,6 +107,7 @@ class Monitor(Observer):
             allow_slice(5 + len(harm) * app.ready)
             for tally in self.tallies[app.key]:
                 tally.add(start, self.elapsed)
-                tally.current_failures = [
-                    each for each in harm if each.is_cluster == tally.is_cluster
-                ]
+                failures = [each for each in harm if each.is_cluster == tally.is_cluster]
+                if failures and not tally.current_failures:
+                    self.on_outage(len(tally.outages))
+                tally.current_failures = failures

@@ -1,6 +1,7 @@
 """Runs one failure scenario on a copy of a lab, and evaluates each app. See docs/chaos.md for the criteria."""
 
 from collections.abc import Callable, Collection
+from copy import copy
 
 from simulation.chaos import limits
 from simulation.chaos.apps import find_workload, is_live, pods_of, read_problems, wanted_pods
@@ -32,30 +33,17 @@ from simulation.scenarios.runner import Runner, Snapshot, TooMuchWork
 from simulation.scenarios.script import ScriptError
 
 PROGRESS_DEADLINE = 10 * MINUTE
+FRAMED_OUTAGES = 5
+"""An outage can be shorter than the time between two frames, so each app's first few get a frame of their own."""
 NO_PODS_LEFT_CAUSES = {
     *("chaos-recreate", "chaos-max-unavailable", "chaos-rollout-only-pod"),
     *("chaos-drain-only-pod", "chaos-no-budget", "chaos-loose-budget"),
 }
 
 
-def run_failure(
-    start: Snapshot,
-    apps: list[App],
-    failure: Failure,
-    budgets: int = 1,
-    on_change: Callable[[Runner], None] = lambda runner: None,
-) -> Result:
-    """Return a failure's impact on each app. If it exceeds the work budget, it's reported as not tested.
-
-    on_change: may read the copy at the start, and after each instant in which something changes.
-    """
-    try:
-        return _Trial(open_copy(start, budgets), apps, failure, on_change).run()
-    except TooMuchWork:
-        error = reason("too-much-work")
-    except ScriptError as problem:
-        error = reason("command-failed", error=problem.text)
-    return Result(failure.id, NOT_TESTED, why_not_tested=error)
+def run_failure(start: Snapshot, apps: list[App], failure: Failure, budgets: int = 1) -> Result:
+    """Return a failure's impact on each app. If it exceeds the work budget, it's reported as not tested."""
+    return TrialRun(open_copy(start, budgets), apps, failure).run()
 
 
 def record_failure(
@@ -70,8 +58,9 @@ def replay_failure(
 ) -> Recorder:
     """Play a failure again, and return the recorder that followed it. Raise TooMuchWork."""
     runner = open_copy(start)
-    # An outage can be shorter than the time between two frames.
-    starts = {each.start for cell in result.cells.values() for each in cell.outages[:5]}
+    starts = {
+        each.start for cell in result.cells.values() for each in cell.outages[:FRAMED_OUTAGES]
+    }
     recorder = runner.record(topics, [runner.lab.now + each for each in starts])
     runner.run(list(failure.commands))
     return recorder
@@ -87,11 +76,19 @@ def open_copy(start: Snapshot, budgets: int = 1) -> Runner:
     return Runner(start.thaw(budgets * limits.CHAOS_EVENTS_MAX, budgets * limits.CHAOS_WORK_MAX))
 
 
-class _Trial:
+class TrialRun:
+    """One failure in progress, in its own copy of a lab."""
+
     def __init__(
-        self, runner: Runner, apps: list[App], failure: Failure, on_change: Callable[[Runner], None]
+        self,
+        runner: Runner,
+        apps: list[App],
+        failure: Failure,
+        on_change: Callable[[Runner], None] = lambda runner: None,
     ) -> None:
-        self._runner, self._world, self._failure = runner, runner.lab.world, failure
+        """on_change: may read the copy at the start, and after each instant in which something changes."""
+        self.runner, self._world, self._failure = runner, runner.lab.world, failure
+        self._played = 0
         self._apps = [each for each in apps if not each.broken]
         self._broken = [each for each in apps if each.broken]
         self._monitor = Monitor(self._world, failure.kind, self._apps, lambda: on_change(runner))
@@ -99,14 +96,50 @@ class _Trial:
         self._stuck: dict[str, list[Reason]] = {}
         self._down_dependencies: dict[str, str] = {}
 
-    def run(self) -> Result:
-        """Run the failure's commands and judge every app. A command that fails unexpectedly means "not tested"."""
-        world, monitor = self._world, self._monitor
-        for line in self._failure.commands:
-            [(code, output)] = self._runner.run([line], monitor)
+    def fork(
+        self, runner: Runner, failure: Failure, on_change: Callable[[Runner], None]
+    ) -> TrialRun:
+        """Carry on in a copy of the lab, as another failure of the same kind that began with the same commands."""
+        fork = copy(self)
+        fork.runner, fork._world, fork._failure = runner, runner.lab.world, failure
+        fork._monitor = self._monitor.fork(fork._world, lambda: on_change(runner))
+        fork._stuck = dict(self._stuck)
+        return fork
+
+    def record(self, topics: Collection[str]) -> Recorder:
+        """Record the trial while it runs, which saves replaying it."""
+        recorder = self.runner.record(topics)
+
+        def frame_outage(earlier: int) -> None:
+            if earlier < FRAMED_OUTAGES:
+                recorder.take_extra_frame()
+
+        self._monitor.on_outage = frame_outage
+        return recorder
+
+    def run(self, on_played: Callable[[int], None] = lambda count: None) -> Result:
+        """Run the remaining commands and judge every app. A command that fails unexpectedly means "not tested".
+
+        on_played: gets the number of commands so far, for as long as they all succeed.
+        """
+        try:
+            return self._run(on_played)
+        except TooMuchWork:
+            error = reason("too-much-work")
+        except ScriptError as problem:
+            error = reason("command-failed", error=problem.text)
+        return Result(self._failure.id, NOT_TESTED, why_not_tested=error)
+
+    def _run(self, on_played: Callable[[int], None]) -> Result:
+        world, monitor, has_failed = self._world, self._monitor, False
+        for line in self._failure.commands[self._played :]:
+            [(code, output)] = self.runner.run([line], monitor)
             if code and not self._record_blockers(line.split()):
                 error_reason = self._explain_error(line.split(), output)
                 return Result(self._failure.id, NOT_TESTED, why_not_tested=error_reason)
+            self._played, has_failed = self._played + 1, has_failed or bool(code)
+            if not has_failed:
+                on_played(self._played)
         monitor.measure()
         self._end, self._problems = create_mark(world, world.now), self._read_problems()
         self._data_losses = {

@@ -9,6 +9,7 @@ from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.kube.network.traffic.failures import OVERLOADED
 from simulation.kube.world import World
 from simulation.rematch.trial import Trial
+from simulation.scenarios.recording import Recorder
 from simulation.scenarios.runner import Snapshot
 from simulation.trace.history import History, Playback
 from simulation.trace.replay import JournalItem
@@ -19,6 +20,7 @@ WIN_DELAY_BY_KIND = {DRAIN: 5 * SECOND, ROLLOUT: 10 * SECOND, TRAFFIC: 5 * MINUT
 """Time after each kind of failure at which to show a win: impact has peaked, but no pods have been replaced."""
 NODE_FAILURE_WIN_DELAY = 70 * SECOND
 """Time after a node or zone failure at which to show a win."""
+TOPICS = ("problems",)
 BLOWS = ("power-off ", "kubectl drain ")
 COST_REASONS = ("why-cost", "why-brief-cost")
 
@@ -26,9 +28,11 @@ COST_REASONS = ("why-cost", "why-brief-cost")
 class TrialPlayback:
     """A recorded replay of a trial. Every method can raise TooMuchWork."""
 
-    def __init__(self, start: Snapshot, trial: Trial, lead: int = 0) -> None:
-        """Replay and record a trial. `lead` is the number of setup commands before the failure, excluding waits."""
-        recorder = replay_failure(start, trial.failure, trial.result, ["problems"])
+    def __init__(
+        self, start: Snapshot, trial: Trial, lead: int = 0, recorder: Recorder | None = None
+    ) -> None:
+        """Replay a trial, unless `recorder` followed it. `lead` is the number of setup commands, excluding waits."""
+        recorder = recorder or replay_failure(start, trial.failure, trial.result, TOPICS)
         self.trial, self.recording = trial, recorder.finish()
         self._history = History(start, [JournalItem(*each) for each in recorder.journal])
         self._start = self.recording.frames[0][0]

@@ -59,6 +59,11 @@ class Recorder:
         next_regular_frame = now + max(SECOND, (now - self._command_at) // SLOWDOWN)
         self.due = min([next_regular_frame, *(each for each in self._moments if each > now)])
 
+    def take_extra_frame(self) -> None:
+        """Record this instant, unless it already has a frame."""
+        if self._recording.frames[-1][0] < self._lab.now:
+            self.take_frame()
+
     def note_command(self, line: str) -> None:
         """Record a command that is about to run."""
         if not is_wait(line):

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection
 from contextlib import nullcontext
+from copy import copy
 from functools import lru_cache
 from typing import Any, NamedTuple
 
@@ -125,6 +126,16 @@ class Runner:
         """Return a runner for an independent copy of the lab, with no limit on events."""
         fork = Runner(Snapshot.take_uncompressed(self.lab).thaw(), self._find_files)
         fork.marks = dict(self.marks)
+        return fork
+
+    def fork_with_limits(self) -> Runner:
+        """Return a runner that carries on in a copy of the lab, with the events and the work that are left."""
+        assert isinstance(self.lab, _MeteredLab)
+        lab = Snapshot.take_uncompressed(self.lab).thaw(self.lab.events_left)
+        assert isinstance(lab, _MeteredLab)
+        lab.meter = copy(self.lab.meter)
+        fork = Runner(lab, self._find_files)
+        fork.marks, fork._start = dict(self.marks), self._start
         return fork
 
     def play(

@@ -3,6 +3,7 @@
 Reading an expression costs more than most events do, so it's only read again after a change to a kind that it names.
 """
 
+from copy import copy
 from typing import Any
 
 from clusterlab.content.tasks.readings import find_near_miss, read_unchanged, read_values
@@ -21,6 +22,13 @@ class Guard:
         self._reader: Observer | None = None
         self.findings: dict[str, tuple[str, dict[str, str]]] = {}
         """The near miss and the values, by the check's name."""
+
+    def fork(self, runner: Runner) -> Guard:
+        """Return a guard that carries on in a copy of the lab."""
+        fork = copy(self)
+        fork.findings = dict(self.findings)
+        fork._reader = self._reader and Observer(runner.lab.world, self._reader.watch)
+        return fork
 
     def look(self, runner: Runner) -> None:
         """Read the expressions that the changes since the last look may affect."""

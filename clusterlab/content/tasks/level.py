@@ -10,7 +10,7 @@ from clusterlab.content.tasks.survival import rules_of
 from simulation.chaos.apps import pods_of
 from simulation.chaos.report import FAILED, NODE, ZONE, Failure
 from simulation.kernel.records import Record
-from simulation.rematch.playback import TrialPlayback
+from simulation.rematch.playback import TOPICS, TrialPlayback
 from simulation.rematch.trial import Trial
 from simulation.scenarios.runner import Snapshot
 from simulation.scenarios.script import is_wait
@@ -69,15 +69,18 @@ class LevelTry:
         return self.run_trials(self.list_failures())
 
     def find_trial(self, id: str) -> Trial | None:
-        """Return one of the trials, without running the others."""
+        """Return one of the trials, ready to be played, without running the others."""
         failures = [each for each in self.list_failures() if each.id == id]
-        return next(iter(self.run_trials(failures)), None)
+        return next(iter(self.run_trials(failures, will_play=True)), None)
 
-    def run_trials(self, failures: list[Failure]) -> list[Trial]:
-        """Return the trials of some failures. Each one only runs once."""
+    def run_trials(self, failures: list[Failure], will_play: bool = False) -> list[Trial]:
+        """Return the trials of some failures. Each one only runs once.
+
+        will_play: record them while they run, so that `replay` doesn't have to run them again.
+        """
         if any(each.broken for each in self.survival.prepared[1].apps):
             return []
-        trials = map(self.survival.run_trial, failures)
+        trials = (self.survival.run_trial(e, TOPICS if will_play else None) for e in failures)
         return [each for each in trials if not each.result.why_not_tested]
 
     def list_failures(self, group: str = "") -> list[Failure]:
@@ -103,7 +106,7 @@ class LevelTry:
     def run_first_trial(self, opening: Disaster) -> Trial | None:
         """Return the trial that a win would show, without running the others."""
         ranked = sorted(self.list_failures(), key=self._compare_with(opening), reverse=True)
-        return next(iter(self.run_trials(ranked[:1])), None)
+        return next(iter(self.run_trials(ranked[:1], will_play=True)), None)
 
     def _compare_with(self, opening: Disaster) -> Callable[[Failure], tuple[bool, ...]]:
         world = self.survival.prepared[0].thaw().world
@@ -133,6 +136,7 @@ class LevelTry:
         )
 
     def replay(self, trial: Trial) -> TrialPlayback:
-        """Play one of the trials again for the page."""
+        """Return one of the trials as the page plays it."""
         lead = sum(not is_wait(line) for line in self.task.definition.chaos.during)
-        return TrialPlayback(self.survival.prepared[0], trial, lead)
+        recorder = self.survival.find_recorder(trial.failure)
+        return TrialPlayback(self.survival.prepared[0], trial, lead, recorder)

@@ -1,7 +1,7 @@
 """Checks that run the chaos test. A check's `survives` lists the kinds of failure."""
 
-from collections.abc import Iterable, Mapping, Sequence
-from functools import cached_property
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import cached_property, partial
 from typing import Any, NamedTuple
 
 from clusterlab.content.tasks.guard import Guard
@@ -9,7 +9,7 @@ from clusterlab.content.tasks.readings import read_unchanged
 from clusterlab.content.tasks.schema import ChaosSetup, Check, Definition
 from simulation.chaos.planning import plan_test
 from simulation.chaos.report import FAILED, KINDS, SURVIVED, Failure, Plan, Result, Rules, reason
-from simulation.chaos.trial import run_failure
+from simulation.chaos.trial_tree import Outcome, TrialTree
 from simulation.kernel.reasons import Reason
 from simulation.projection.subjects import cost
 from simulation.rematch.trial import Trial
@@ -74,10 +74,10 @@ class Survival:
     ) -> None:
         self._scripted = scripted
         self._rules, self._final = rules or Rules(is_graded=True), final
-        self._records_setup, self._results = records_setup, dict[str, Result]()
+        self._records_setup = records_setup
         self._checks = {name: each for name, each in (checks or {}).items() if each.throughout}
         self._unchanged: dict[str, list[Any]] = {}
-        self._guards: dict[str, Guard] = {}
+        self._outcomes: dict[str, Outcome[Guard]] = {}
         self.setup_recorder: Recorder | None = None
         """It has followed the commands in `before`, if that was asked for and they ran."""
 
@@ -92,15 +92,27 @@ class Survival:
         self._unchanged = {name: read_unchanged(runner, e) for name, e in self._checks.items()}
         self.setup_recorder = runner.record(()) if self._records_setup else None
 
-    def run_trial(self, failure: Failure) -> Trial:
-        """Return what one of the plan's failures does. Raise TooMuchWork."""
+    @cached_property
+    def _tree(self) -> TrialTree[Guard]:
         start, plan = self.prepared
-        if failure.id not in self._results:
-            guard = self._guards[failure.id] = Guard(self._checks, self._unchanged)
-            self._results[failure.id] = run_failure(start, plan.apps, failure, on_change=guard.look)
-        if self._results[failure.id].why_not_tested == reason("too-much-work"):
+        return TrialTree(start, plan, partial(Guard, self._checks, self._unchanged))
+
+    def run_trial(self, failure: Failure, topics: Collection[str] | None = None) -> Trial:
+        """Return what one of the plan's failures does. Raise TooMuchWork.
+
+        With `topics`, a trial that has yet to run is also recorded.
+        """
+        if failure.id not in self._outcomes:
+            self._outcomes[failure.id] = self._tree.run(failure, topics)
+        result = self._outcomes[failure.id].result
+        if result.why_not_tested == reason("too-much-work"):
             raise TooMuchWork
-        return Trial(plan.apps, failure, self._results[failure.id])
+        return Trial(self.prepared[1].apps, failure, result)
+
+    def find_recorder(self, failure: Failure) -> Recorder | None:
+        """Return the recorder that followed a trial while it ran, if there was one."""
+        outcome = self._outcomes.get(failure.id)
+        return outcome.recorder if outcome else None
 
     def find_breach(self, name: str) -> Breach | None:
         """Return the first failure in which a check stops holding. A kind is tried until it's lost."""
@@ -108,7 +120,7 @@ class Survival:
         for failure in [] if any(each.broken for each in plan.apps) else plan.failures:
             if failure.group not in lost_kinds:
                 result = self.run_trial(failure).result
-                if found := self._guards[failure.id].findings.get(name):
+                if found := self._outcomes[failure.id].watcher.findings.get(name):
                     return Breach(failure, result, *found)
                 if result.status != SURVIVED:
                     lost_kinds.add(failure.group)

@@ -12,10 +12,13 @@ from clusterlab.content.tasks.grader import record_check
 from clusterlab.content.tasks.level import LevelTry
 from clusterlab.content.tasks.level_proof import LevelProof
 from clusterlab.content.tasks.sandbox import open_sandbox
-from clusterlab.content.tasks.schema import Budget
+from clusterlab.content.tasks.schema import Budget, Check
+from clusterlab.content.tasks.survival import Survival
 from clusterlab.content.texts import to_plain_text
+from simulation.chaos.report import Rules
 from simulation.kernel.units import MINUTE
 from simulation.scenarios.runner import Snapshot, TooMuchWork
+from tests.support.engine.snapshots import lab
 from tests.support.server.lesson_copies import edit
 
 pytestmark = pytest.mark.slow
@@ -127,6 +130,16 @@ def test_a_rule_holds_throughout_each_trial(trick, expected):
 
     assert (level.grade.points, level.grade.checks["rules"].failure) == (0, "traffic")
     assert found["rules"].startswith(f"Traffic triples: {expected}")
+
+
+def test_a_rule_that_breaks_before_two_trials_fork_is_broken_in_both():
+    during = [f"kubectl {each} configmap cheat" for each in ("create", "delete")] + ["wait 5s"]
+    rule = Check(throughout=True, expect='!object("ConfigMap", "cheat").exists')
+    survival = Survival(Rules(("node",), during=during), lab(), checks={"rule": rule})
+    first, *_, last = survival.prepared[1].failures
+    survival.run_trial(last)
+
+    assert survival.find_breach("rule").failure == first
 
 
 def test_maintenance_takes_down_the_pods_that_a_drain_skips():
