@@ -18,6 +18,7 @@ CUSTOM = "custom"
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 AUTOSCALER, BUDGET = "HorizontalPodAutoscaler", "PodDisruptionBudget"
 PRIORITIES = {-10: "low", 1000: "high"}
+ZONE_PRICE = "# While a zone is down, this app can't grow."
 
 
 class Place(NamedTuple):
@@ -74,6 +75,13 @@ def _build_spread(app: Json) -> list[Json]:
     ]
 
 
+def find_zone_minimum(app: Json) -> Path | None:
+    """Return the field of an app's spread rule that keeps new pods waiting while a zone is down."""
+    path = (*POD, "topologySpreadConstraints", 0)
+    rule = [value_at(app, (*path, e)) for e in ("topologyKey", "whenUnsatisfiable", "minDomains")]
+    return (*path, "minDomains") if rule == [ZONE, "DoNotSchedule", 2] else None
+
+
 def _build_probe(app: Json) -> Json:
     port = value_at(app, (*CONTAINER, "ports", 0, "containerPort")) or 8080
     return {"httpGet": {"path": "/ready", "port": port}}
@@ -123,10 +131,10 @@ def _add_budget(manifests: Manifests, app: Json) -> None:
     manifests.add("policy/v1", BUDGET, name_of(app), spec={"selector": _selector(app)})
 
 
-REPLICAS, PRIORITY = "replicas", "priority"
+REPLICAS, SPREAD, PRIORITY = "replicas", "spread", "priority"
 PIECES = {
     REPLICAS: Piece((1, 2, 3, 4, 5, 6), 1, _find_replicas, lambda *_: None),
-    "spread": _field(
+    SPREAD: _field(
         (*POD, "topologySpreadConstraints"),
         (0, "topologyKey"),
         _build_spread,

@@ -18,7 +18,16 @@ from simulation.kernel.records import Json
 from simulation.lab.commands.files import file_version
 from simulation.lab.lab import Lab
 from simulation.lab.limits import DRIFT_SHOWN_MAX, PIECE_APPS_MAX
-from simulation.lab.pieces.catalog import PIECES, REPLICAS, Value, read_dial, set_dial
+from simulation.lab.pieces.catalog import (
+    PIECES,
+    REPLICAS,
+    SPREAD,
+    ZONE_PRICE,
+    Value,
+    find_zone_minimum,
+    read_dial,
+    set_dial,
+)
 from simulation.lab.pieces.drift import Change, list_drift, read_cluster
 from simulation.lab.pieces.manifests import Manifests, identify, name_of
 
@@ -86,6 +95,9 @@ def _join(manifests: list[Json]) -> str:
 
 def edit_dial(text: str, piece: str, apps: list[str], value: Value) -> Edit:
     """Turn a piece's dial on some of a file's apps."""
+    if piece == SPREAD:
+        # The editor keeps every comment, but this one has to come and go with its rule.
+        text = "".join(e for e in text.splitlines(keepends=True) if e.strip() != ZONE_PRICE)
     file = Manifests(read_documents(text))
     before, touched, handed_over = deepcopy(file.by_identity()), [], []
     for name in apps[:PIECE_APPS_MAX]:
@@ -101,7 +113,18 @@ def edit_dial(text: str, piece: str, apps: list[str], value: Value) -> Edit:
     # A pod can't be created before its priority class.
     applied = sorted(changed, key=lambda obj: obj["kind"] != "PriorityClass")
     removed = [key for key in before if key not in after]
-    return Edit(edit_documents(text, file.documents), applied, removed, handed_over)
+    edited = edit_documents(text, file.documents)
+    return Edit(_state_price(edited) if piece == SPREAD else edited, applied, removed, handed_over)
+
+
+def _state_price(text: str) -> str:
+    """Add a comment above each rule that makes new pods wait for a zone."""
+    file, lines = Manifests(read_documents(text)), text.splitlines(keepends=True)
+    paths = [file.path_of(e) + path for e in file.list_apps() if (path := find_zone_minimum(e))]
+    for number in sorted({first for first, _ in find_lines(text, paths)}, reverse=True):
+        line = lines[number - 1]
+        lines.insert(number - 1, f"{line.removesuffix(line.lstrip())}{ZONE_PRICE}\n")
+    return "".join(lines)
 
 
 @contextmanager
