@@ -107,6 +107,26 @@ def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
     assert page.evaluate("size => gallery.checkCase('healthy', size)", STAGES["laptop"])
 
 
+@pytest.mark.parametrize(
+    ("screen", "width", "height"), [("laptop", 1000, 340), ("phone", 390, 260)]
+)
+def test_the_week_s_shop_keeps_its_customers_on_a_low_stage(
+    open_gallery: OpenGallery, screen: str, width: int, height: int
+) -> None:
+    page = open_gallery(screen, "en")
+    size = {"width": width, "height": height, "mustFit": True}
+
+    for case in ("saturday", "sunday", "black-friday"):
+        assert page.evaluate("place => gallery.checkCase(...place)", [case, size]) == [], case
+        assert page.locator("[data-shop] [data-dots]").count() == 0
+
+    web, report = (
+        page.locator(f"[data-wall] [data-key^='default/{app}-']").first.bounding_box()
+        for app in ("web", "report")
+    )
+    assert web and report and report["width"] / web["width"] == pytest.approx(2, abs=0.1)
+
+
 def test_a_covered_part_keeps_its_place_and_stays_in_reach_on_a_phone(
     open_gallery: OpenGallery,
 ) -> None:

@@ -281,6 +281,24 @@ test("nobody enters a dead worker: a request goes on to another pod, or fails ou
   assert.ok(!streams.some(({ legs }) => legs.some(({ points }) => samplesOf(points).some((point) => isInside(point, ends["worker worker-2"])))));
 });
 
+test("a shop whose pods are as wide as their requests keeps its floors, and never turns into chips", () => {
+  const setup = { layers: [...WHOLE_LAB.layers, "widths"] };
+  const scene = sceneOf(lab(SHOP), { setup });
+  for (const [size, display] of [[LAPTOP, "laptop"], [{ width: 1000, height: 340 }, "laptop"], [{ width: 390, height: 250 }, "other"]]) {
+    const { isSized, hasCounters, isShop, steps } = arrange(scene, size, display);
+    assert.deepEqual([isSized, hasCounters, isShop, steps.workers.includes("chips")], [true, true, true, false]);
+  }
+  assert.equal(arrange(scene, LAPTOP, "laptop", true).hasCounters, false);
+});
+
+test("a worker's description names its zone while zones are drawn", () => {
+  const store = lab(SHOP);
+  store.tables.machine["worker-3"].zone = "b";
+  const zonesIn = ({ rows }) => rows.map(({ label }) => /Zone (\w)/.exec(label)?.[1]);
+  assert.deepEqual(zonesIn(sceneOf(store, { setup: { ...WHOLE_LAB, namesZones: true } })), ["a", "a", "b"]);
+  assert.deepEqual(zonesIn(sceneOf(store)), [undefined, undefined, undefined]);
+});
+
 test("three times the traffic is more than twice the crowd", () => {
   for (const rate of [160, 650]) assert.ok(figuresPerSecond(3 * rate, false) > 2 * figuresPerSecond(rate, false));
 });

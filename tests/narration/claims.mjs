@@ -76,6 +76,9 @@ function wasEvicted({ pods }, name) {
 
 /** A count of Pending pods may leave out the system's, and those that the scheduler hasn't tried yet. */
 const arePending = (truth, { n }, { beat }) => Boolean(beat) || (n > 0 && n <= unplaced(truth).length);
+const workersIn = ({ machines }, zone) => Object.keys(machines).filter((name) => name.startsWith("worker-") && machines[name].zone === zone);
+const areInZone = (truth, { names, zone }) =>
+  names.map((name) => podsNamed(truth, name)).every((pods) => pods.length && pods.every(({ node }) => workersIn(truth, zone).includes(node)));
 
 export const CLAIMS = {
   "requests-fail": (truth, { n, names, needs }) =>
@@ -177,6 +180,12 @@ export const CLAIMS = {
   "no-controller": ({ controller, writes }) => !controller || !writes,
   "nothing-replaces": (truth, params) => areLost(truth, params) && !truth.writes,
   "do-not-fit": arePending,
+  "awaits-zone": (truth, { n, zone }, { beat }) =>
+    workersIn(truth, zone).every((name) => truth.notReady.includes(name) || !truth.nodes.includes(name)) &&
+    n > 0 && (Boolean(beat) || unplaced(truth).filter(({ key }) => truth.protections[key]?.isKeptApart).length >= n),
+  "in-one-zone": areInZone,
+  "stay-in-zone": (truth, params) =>
+    areInZone(truth, params) && params.back !== params.zone && workersIn(truth, params.back).every((name) => !isDown(truth, name) && !truth.notReady.includes(name)),
   pending: arePending,
   "no-room": (truth, { n, amount: asked }, screen) =>
     arePending(truth, { n }, screen) &&

@@ -13,7 +13,8 @@ const NAMES_A_CAUSE = [...NAMES_A_NODE, ...NAMES_AN_APP, "ingress-silent", "no-i
 const isFailing = ({ routes }) => total(routes, "failed") >= RATE_MIN;
 const claimsOf = ({ caption }, ...keys) => caption.claims.filter(({ key }) => keys.includes(key));
 export const blocksOf = ({ rows }) => rows.flatMap(({ blocks, isOver }) => blocks.map((block) => ({ ...block, isOver })));
-const numbersIn = (text) => text.replaceAll(",", "").match(/\d+/g).join("/");
+/** As in kubectl, the number that's wanted comes last. */
+const numbersIn = (text) => text.replaceAll(",", "").replace(/^Want (\d+)(.*)/, "$2 $1").match(/\d+/g).join("/");
 
 /** Plant a fault in every row of a table. */
 export const corrupt = (name, change) => ({ tables, redraw }) => ({
@@ -108,10 +109,10 @@ export const LAWS = {
   },
 
   "counts agree with kubectl": {
-    *check({ scene, truth: { deployments } }) {
-      for (const { row, lines } of scene.workloads.filter((each) => deployments[each.row.name])) {
+    *check({ scene, redraw, truth: { deployments } }) {
+      for (const { row, lines } of [...scene.workloads, ...redraw({}, { controls: null }).workloads].filter((each) => deployments[each.row.name])) {
         const [ready, updated] = deployments[row.name];
-        const expected = { replicas: ready.split("/").toReversed().join("/"), rollout: `${updated}/${ready.split("/")[1]}`, "phase-ghost": ready.split("/")[0] };
+        const expected = { replicas: ready, rollout: `${updated}/${ready.split("/")[1]}`, "phase-ghost": ready.split("/")[0] };
         for (const { term, text } of lines.flat()) if (expected[term]) yield [`${row.name}: ${text}`, numbersIn(text) === expected[term]];
       }
     },

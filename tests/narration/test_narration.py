@@ -7,6 +7,7 @@ from tests.narration.visits import (
     NO_RETRIES,
     SLOW_PROXIES,
     STARTS,
+    TWO_ZONES,
     overlapping_visit,
     parse_visit,
     random_visit,
@@ -96,6 +97,22 @@ def test_a_gateway_s_failures_break_no_law():
 
 def test_a_helm_release_s_failures_break_no_law():
     assert check(map(parse_visit, HELM_SCRIPTS)) == 0
+
+
+def test_the_caption_says_where_a_zone_s_outage_leaves_the_pods(capfd):
+    rule = '{"topologyKey":"topology.kubernetes.io/zone","maxSkew":1,"minDomains":2,"whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"web"}}}'
+    spread = f"""kubectl patch deploy web -p '{{"spec":{{"template":{{"spec":{{"topologySpreadConstraints":[{rule}]}}}}}}}}'"""
+    shop = f"{TWO_ZONES}: kubectl create deploy web --image=nginx --replicas=4; wait 30"
+    outage = "power-off zone/a; wait 420; watch 2; power-on zone/a; wait 240; watch 2"
+    scripts = (f"{shop}; {outage}", f"{shop}; {spread}; wait 60; {outage}")
+
+    assert check(map(parse_visit, scripts), "--captions") == 0
+
+    _, unprotected, protected = capfd.readouterr().out.split(f"{TWO_ZONES}: ")
+    assert "Every pod of web is now in zone b." in unprotected
+    assert "Zone a is back, but every pod of web stays in zone b." in unprotected
+    assert "waiting for zone a." in protected
+    assert "in zone b" not in protected
 
 
 def test_a_random_visit_to_each_small_starting_point_breaks_no_law():

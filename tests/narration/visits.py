@@ -7,6 +7,7 @@ import json
 import random
 import re
 from functools import cache
+from pathlib import Path
 from typing import NamedTuple
 
 from simulation.kube.objects.workload import Deployment, StatefulSet
@@ -23,6 +24,12 @@ SLOW_PROXIES = "slow-proxies"
 """The default lab, with proxies that hear of a deleted pod late, and an image that stops abruptly."""
 SLOW_PROXIES_OVERLAY = """{settings: {endpoint_removal_delay: 4000},
   images: [{name: shop.local/abrupt, extends: shop.local/web, stop_time: 0s}]}"""
+TWO_ZONES = "two-zones"
+"""The week's cluster, without any apps."""
+OVERLAYS = {
+    SLOW_PROXIES: SLOW_PROXIES_OVERLAY,
+    TWO_ZONES: (Path(__file__).parents[2] / "week/cluster.yaml").read_text(encoding="utf-8"),
+}
 NO_RETRIES = "kubectl annotate ingress shop nginx.ingress.kubernetes.io/proxy-next-upstream=off"
 
 
@@ -40,10 +47,10 @@ def parse_visit(text):
 
 @cache
 def snapshot_of(start):
-    name = catalogue.DEFAULT if start == SLOW_PROXIES else start
+    name = catalogue.DEFAULT if start in OVERLAYS else start
     content = catalogue.free_lab_content(name)
-    if start == SLOW_PROXIES:
-        content = catalogue.with_overlay(content, SLOW_PROXIES_OVERLAY)
+    if start in OVERLAYS:
+        content = catalogue.with_overlay(content, OVERLAYS[start])
     return first_snapshot(Genesis(7, name, content, CREATED_AT))
 
 

@@ -9,11 +9,14 @@ from typing import Any
 import msgspec
 
 from simulation.lab.genesis import Genesis
+from simulation.lab.pieces.catalog import ZONE
+from simulation.lab.pieces.query import edit_dial
 from simulation.projection.frame import FrameFolder
 from simulation.projection.topics import TOPICS
 from simulation.scenarios.catalogue import free_lab_content, with_overlay
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import Runner, first_snapshot
+from tools.vendor import ROOT
 
 
 @dataclass(frozen=True)
@@ -33,6 +36,8 @@ class Case:
     """Covers the picture, except for the IDs that this regular expression matches. "all" is the first hint."""
     close_up: str = ""
     """A close-up's figure and arguments, which is drawn instead of the stage."""
+    is_day: bool = False
+    """It's drawn as a day of the week is."""
 
 
 def _deploy(name: str, replicas: int, requests: str = "", namespace: str = "default") -> list[str]:
@@ -90,6 +95,22 @@ def _boutique() -> list[str]:
     ]
 
 
+def _day(*commands: str, zoned: Sequence[str] = ()) -> Case:
+    """Return the week's shop after some commands. The `zoned` apps have two pods, in different zones."""
+    shop = (WEEK / "shop.yaml").read_text(encoding="utf-8")
+    for piece, value in (("replicas", 2), ("spread", ZONE)):
+        shop = edit_dial(shop, piece, list(zoned), value).text
+    opening = [f"kubectl apply -f - <<END\n{shop}END", "wait 1m", *_shop_load(90, 40, 30)]
+    cluster = (WEEK / "cluster.yaml").read_text(encoding="utf-8")
+    return Case([*opening, *commands], overlay=cluster, is_day=True)
+
+
+def _shop_load(*rates: int) -> list[str]:
+    paths = ("", "cart", "pay")
+    return [f"load {n}/s http://shop.local/{path}" for n, path in zip(rates, paths, strict=True)]
+
+
+WEEK = ROOT / "week"
 STATEFUL_SET_AND_DAEMON_SET = """kubectl apply -f - <<END
 apiVersion: apps/v1
 kind: StatefulSet
@@ -342,6 +363,17 @@ CASES = {
     ),
     "zone-down": Case(["power-off zone/c", "wait 2m"], "three-zones"),
     "stuck-disk": Case(["power-off worker-3", "wait 8m"], "zonal-disk"),
+    "saturday": _day("power-off worker-1", "wait 20s"),
+    "sunday": _day("power-off zone/a", "wait 7m", zoned=["web", "cart", "pay"]),
+    "black-friday": _day(
+        *_deploy("report", 4, "cpu=800m"),
+        "kubectl autoscale deployment web --min=2 --max=8 --cpu=50%",
+        *_shop_load(400, 170, 80),
+        "wait 3m",
+        "power-off worker-4",
+        "wait 2m",
+        zoned=["web", "cart", "pay"],
+    ),
     "covered": Case([WRONG_PORT, "wait 10s"], shown="nothing"),
     "covered-pay": Case([WRONG_PORT, "wait 10s"], shown="Ingress/|(Service|Pod)/default/pay"),
     "covered-nodes": Case(
@@ -403,4 +435,5 @@ def record_case(name: str) -> dict[str, Any]:
         "hasDetails": case.has_details,
         "shown": case.shown,
         "closeUp": case.close_up,
+        "isDay": case.is_day,
     }

@@ -10,7 +10,7 @@ import { Figures } from "../../views/figures/figures.tsx";
 import { MachinesView } from "../../views/machines-view.tsx";
 import { cover } from "../../views/stage/covered/cover.tsx";
 import { idsOf } from "../../views/stage/covered/facts.ts";
-import { type Covered, WHOLE_LAB } from "../../views/stage/view.ts";
+import { type Covered, type Layer, type Setup, WHOLE_LAB } from "../../views/stage/view.ts";
 
 export interface Screen {
   width: number;
@@ -24,7 +24,15 @@ export interface Screen {
 /** Slow enough to study. */
 const BEAT_MS = 600_000;
 
+const PHONE_PX_MAX = 500;
+
 const idle = () => {};
+
+/** A day has no control plane nodes, and on a phone no control plane. */
+function setupOfDay(width: number): Setup {
+  const hidden: Layer[] = width > PHONE_PX_MAX ? ["members", "leaders"] : ["control-plane", "deployments", "scheduler"];
+  return { layers: [...WHOLE_LAB.layers.filter((each) => !hidden.includes(each)), "widths"], namesZones: true };
+}
 
 /** Hold an election's first beat, in which a candidate asks for votes. */
 function showRequests(
@@ -58,7 +66,7 @@ export async function showCase(
   name: string,
   { width, height, isProjected, isRunning = false }: Screen,
 ): Promise<HTMLElement> {
-  const { at, tables, selection, hasDetails, election, isFlight, shown, closeUp } = await (
+  const { at, tables, selection, hasDetails, election, isFlight, shown, closeUp, isDay } = await (
     await exchange(`/stage/${name}.json`, { timeoutMs: 600_000 })
   ).json();
   const store = new Store("owner");
@@ -68,7 +76,7 @@ export async function showCase(
   if (selection) store.select(...(selection as [string, string]));
   const drawing = closeUp && (await drawCloseUp(store, closeUp, isRunning));
   const main = document.getElementById("main")!;
-  const controls = isProjected ? null : { select: idle, command: idle };
+  const controls = isProjected || isDay ? null : { select: idle, command: idle };
   render(
     <div
       // One covered case turns into the next, as it would after a command.
@@ -86,7 +94,7 @@ export async function showCase(
         <MachinesView
           store={store}
           size={{ width, height }}
-          setup={WHOLE_LAB}
+          setup={isDay ? setupOfDay(width) : WHOLE_LAB}
           explains
           select={idle}
           controls={controls}

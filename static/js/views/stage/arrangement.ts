@@ -36,6 +36,8 @@ export interface Arrangement {
   hasSideLabels: boolean;
   /** Whether pods are drawn as wide as their requests. In a grid, the gauges show that instead. */
   isSized: boolean;
+  /** Whether those widths are the shop's counters, rather than tiles in a bar. */
+  hasCounters: boolean;
   /** The ways in which each part can get smaller, in order. The first entry always applies. */
   steps: Record<"traffic" | "workers" | "plane", string[]>;
 }
@@ -68,6 +70,7 @@ type SideBySide = keyof typeof WIDTHS;
 export const hasWorkers = ({ rows, crowd, isFleet }: Scene): boolean => rows.length > 0 || Boolean(crowd || isFleet);
 export const hasPlane = ({ plane, workloads, cards }: Scene): boolean =>
   Boolean(plane) || workloads.length + cards.length > 0;
+const hasPodDetails = ({ rows }: Scene): boolean => rows.some(({ blocks }) => blocks.some(({ detail }) => detail));
 
 function widthBesideWorkers(scene: Scene, shape: SideBySide): number {
   const { traffic } = scene;
@@ -110,9 +113,16 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
   const workerHeight = hasWidthFor("stacked") ? WORKER_EM.withSideLabel : WORKER_EM.withTopLabel;
   const isGrid =
     rows.length > IN_ONE_COLUMN.max || (!keepsMap && isTooTall(scene, workerHeight, size.height / usualPx));
-  const shapes = (["wide", "stacked", "tight"] as const).slice(
-    isGrid || scene.isFleet || !traffic?.services.length ? 1 : 0,
-  );
+  const wantsWidth = scene.isAboutSizes && rows.length <= IN_ONE_COLUMN.max;
+  const isSmallShop = Boolean(traffic?.customers) && rows.length <= IN_ONE_COLUMN.always;
+  const crampsCounters = (shape: SideBySide) =>
+    wantsWidth &&
+    isSmallShop &&
+    shape === "stacked" &&
+    size.width / usualPx - widthBesideWorkers(scene, shape) < SIDE_LABELS_EM.sized;
+  const shapes = (["wide", "stacked", "tight"] as const)
+    .slice(isGrid || scene.isFleet || !traffic?.services.length ? 1 : 0)
+    .filter((each) => !crampsCounters(each));
   const isWideEnough = keepsMap || size.width / (isProjected ? PROJECTED_FONT_PX : FONT_PX).min > NARROW_EM;
   const isSqueezed = keepsMap && !hasWidthFor("tight");
   const shape = isSqueezed ? "tight" : (isWideEnough && shapes.find(hasWidthFor)) || "narrow";
@@ -122,62 +132,64 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
   const needsLowRows = hasManyRows && isTooTall(scene, WORKER_EM.withTopLabel, size.height / fontPx);
 
   const room = shape === "narrow" ? width : width - widthBesideWorkers(scene, shape);
-  const wantsWidth = scene.isAboutSizes && rows.length <= IN_ONE_COLUMN.max;
   const services = traffic?.services ?? [];
   const hasRoads =
     (shape !== "narrow" && (hasWorkers(scene) || services.length <= 1)) ||
     (services.length <= SIGNS_IN_LINE_MAX && !services.some(({ details }) => details.length));
+  // A counter has no room for a request's number.
+  const mayHaveCounters = isSmallShop && hasRoads && !prefersPlain && !hasPodDetails(scene);
   // On a phone, the shop keeps its floors however little height it has, and they shrink.
-  const isSmallShop = Boolean(traffic?.customers) && rows.length <= IN_ONE_COLUMN.always;
-  const isTower = shape === "narrow" && hasRoads && !wantsWidth && !prefersPlain && isSmallShop;
+  const isTower = shape === "narrow" && hasRoads && !prefersPlain && isSmallShop && (!wantsWidth || mayHaveCounters);
   const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 || isTower : !isGrid;
   const columns = isOneColumn ? 1 : rows.length > 8 && (shape === "narrow" || room > 34) ? 3 : 2;
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
+  const hasCounters = isSized && mayHaveCounters && (wantsWidth || isTower || room >= SIDE_LABELS_EM.sized);
   const hasSideLabels =
-    isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual);
+    hasCounters || isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual);
   const isBuilding = columns === 1 && (hasSideLabels || !isSized);
   const isRoomy = shape === "wide" && captionHeight(scene) + rows.length * WORKER_EM.roomy <= size.height / fontPx;
   return {
     shape,
     isSqueezed,
-    fontPx,
+    // With larger text, the names around a phone's floors would leave no room for those on its counters.
+    fontPx: hasCounters && isTower && !isProjected ? FONT_PX.squeezed : fontPx,
     columns,
     isSized,
+    hasCounters,
     hasRoads,
     isShop: isBuilding && !prefersPlain && !scene.isFleet,
     fontMinPx: isProjected
       ? PROJECTED_FONT_PX.last
       : hasManyRows
         ? FONT_PX.last
-        : isTower
-          ? FONT_PX.tower
+        : isTower || hasCounters
+          ? Math.min(fontPx, FONT_PX.tower)
           : Math.min(fontPx, FONT_PX.min),
     hasSideLabels,
     isBuilding,
     // On a narrow stage, all parts take their steps together, and the first one only lowers the pods.
     steps: {
       traffic: [...(shape === "narrow" ? [""] : []), "", "snug", "small"],
-      workers: workerSteps(scene, shape, { isGrid, isSized, isProjected, isTower, isRoomy }),
+      workers: workerSteps(scene, shape, { isGrid, isSized, isProjected, isTower, isRoomy, hasCounters }),
       plane: planeSteps(scene, shape),
     },
   };
 }
 
 function workerSteps(
-  { rows }: Scene,
+  scene: Scene,
   shape: Shape,
-  { isGrid, isSized, isProjected, isTower, isRoomy }: Record<string, boolean>,
+  { isGrid, isSized, isProjected, isTower, isRoomy, hasCounters }: Record<string, boolean>,
 ): string[] {
+  const { rows } = scene;
+  const largest = shape === "narrow" ? [] : isRoomy ? ["roomy", "usual"] : [""];
+  // A counter is wide enough for its pod to stand beside its name, so the shop never turns into chips.
+  if (hasCounters && shape === "narrow") return ["small", "aside", "low", "tiny", "beside", "brief"];
+  if (hasCounters) return [...largest, "small", "aside", "beside", "low", "tiny"];
   const most = Math.max(0, ...rows.map(({ blocks }) => blocks.length));
-  const hasDetails = rows.some(({ blocks }) => blocks.some(({ detail }) => detail));
-  const mayStack = !isSized && (isGrid || most > PODS.apart || (shape === "narrow" && !hasDetails));
+  const mayStack = !isSized && (isGrid || most > PODS.apart || (shape === "narrow" && !hasPodDetails(scene)));
   const narrowSizes = isTower ? ["small", "low", "tiny", "stacks", "chips"] : ["small chips", "low"];
-  const sizes =
-    shape === "narrow"
-      ? narrowSizes
-      : isGrid
-        ? ["small", "chips"]
-        : [...(isRoomy ? ["roomy", "usual"] : [""]), "small", "low", "chips"];
+  const sizes = shape === "narrow" ? narrowSizes : isGrid ? ["small", "chips"] : [...largest, "small", "low", "chips"];
   // Details gives up its name suffixes and its bars before a worker is cut off.
   const hasUsage = rows.some(({ figures }) => figures.some(({ look }) => look === "detail"));
   return [

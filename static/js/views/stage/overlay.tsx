@@ -16,6 +16,8 @@ import { crossAt, type Ends, pathOf, rounded, routeWires } from "./wires.ts";
 
 /** A customer is about as tall as a floor's walkway, and never covers a pod's name. */
 const CUSTOMER_EM = { max: 2.3, share: 0.76 };
+/** Where the traffic is one strip, the customers walk below a line of text. */
+const STREET_LABEL_EM = 1.35;
 
 interface Props {
   view: View;
@@ -34,7 +36,12 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
   const beatsPerSecond = () => (store.pace?.running_at || 1) / (store.table("settings").lab.heartbeat_s || 1);
   const box = { viewBox: `0 0 ${width} ${height}`, style: { width: `${width}em`, height: `${height}em` } };
   const walkway = Object.entries(ends).find(([name]) => name.startsWith("walkway "))?.[1];
-  const customerEm = Math.min(CUSTOMER_EM.max, walkway ? CUSTOMER_EM.share * (walkway.bottom - walkway.top) : Infinity);
+  const street = arrangement.shape === "narrow" || !ends.workers ? ends.street : undefined;
+  const customerEm = Math.min(
+    CUSTOMER_EM.max,
+    walkway ? CUSTOMER_EM.share * (walkway.bottom - walkway.top) : Infinity,
+    street ? street.bottom - street.top - STREET_LABEL_EM : Infinity,
+  );
   const streams = [
     ...requestStreams(routes, isPlain),
     ...(has(view, "timers") ? heartbeatStreams(wires, beatsPerSecond()) : []),

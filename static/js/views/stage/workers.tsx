@@ -49,6 +49,7 @@ export function Workers({ view, scene, arrangement, children }: Props): VNode {
       data-end="workers"
       data-anchor="workers"
       data-side={hasSideLabels || undefined}
+      data-counters={arrangement.hasCounters || undefined}
       data-joined={arrangement.isBuilding || undefined}
     >
       {children}

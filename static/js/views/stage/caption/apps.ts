@@ -7,7 +7,7 @@ import { type Beat, isElection } from "../../../core/beats.ts";
 import type { PodRow, Rows, Tables, WorkloadRow } from "../../../core/rows.ts";
 import { whyNotScheduled } from "../../../cluster/scheduling.js";
 import { amount } from "../model/amounts.ts";
-import { findShortage, imageTag, isStarting, podKey, problemOfApp } from "../model/pods.ts";
+import { awaitedZone, findShortage, imageTag, isStarting, podKey, problemOfApp } from "../model/pods.ts";
 import { present } from "../model/scene.ts";
 import { type Claim, claim, type Report } from "./claims.ts";
 
@@ -31,6 +31,8 @@ export function newPods(store: Tables & { beat?: Beat | null }, apps: string[]):
 export function replacements(store: Tables, apps: string[]): Claim[] {
   const unfit = queuedPods(store).filter((pod) => pod.unfit && apps.includes(pod.workload));
   if (findShortage(store, unfit)) return [claim("do-not-fit", { n: store.table("census").pods?.u ?? unfit.length })];
+  const zone = awaitedZone(store, unfit);
+  if (zone) return [claim("awaits-zone", { zone, n: unfit.length })];
   const [problem] = apps.flatMap((app) => problemOfApp(store, app) ?? []);
   const held = Object.values(store.table("pod")).find(
     ({ workload, owner, node, deleting }) =>
@@ -78,6 +80,8 @@ export function pendingPods(store: Tables, queued: PodRow[]): Report | undefined
   const n = (blocked ? waitingPods(store) : store.table("census").pods?.u) || pods.length;
   const shortage = findShortage(store, pods);
   const report = { level: "warn" as const, subject: { kind: "Pod", key: podKey(shortage?.pod ?? pods[0]) } };
+  const zone = !blocked && !shortage && awaitedZone(store, pods);
+  if (zone) return { ...report, happened: [claim("awaits-zone", { zone, n })] };
   if (blocked || !shortage)
     return {
       ...report,

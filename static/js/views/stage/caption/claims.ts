@@ -7,6 +7,7 @@ import type { Target } from "../view.ts";
 
 type Name = { name: string };
 type Names = { names: string[] };
+type Zone = { zone: string };
 type Count = { n: number };
 type Share = { n: number; all: number };
 type Params = Record<string, string | number>;
@@ -74,7 +75,7 @@ const SENTENCES = {
   booting: (params: Name) => t("{name} is booting.", params),
   cut: (params: Name) => t("{name} is cut off, but still running.", params),
   stopped: (params: Name & { process: string }) => t("{process} stopped on {name}.", params),
-  "zone-off": ({ zone }: Names & { zone: string }) => t("Zone {zone} lost power.", { zone }),
+  "zone-off": ({ zone }: Names & Zone) => t("Zone {zone} lost power.", { zone }),
   "workers-failed": ({ names }: Names) =>
     names.length > 2
       ? t("{n} workers have failed.", { n: number(names.length) })
@@ -100,6 +101,17 @@ const SENTENCES = {
   unregistered: (params: Name) => t("{name} is no longer in the cluster.", params),
   "do-not-fit": ({ n }: Count) =>
     many("{n} new pod doesn’t fit on any worker.", "{n} new pods don’t fit on any worker.", n),
+  "awaits-zone": ({ n, zone }: Count & Zone) =>
+    many(
+      "A spread rule keeps {n} new pod waiting for zone {zone}.",
+      "A spread rule keeps {n} new pods waiting for zone {zone}.",
+      n,
+      { zone },
+    ),
+  "in-one-zone": ({ names, zone }: Names & Zone) =>
+    t("Every pod of {names} is now in zone {zone}.", { names: listed(names), zone }),
+  "stay-in-zone": ({ names, zone, back }: Names & Zone & { back: string }) =>
+    t("Zone {back} is back, but every pod of {names} stays in zone {zone}.", { names: listed(names), zone, back }),
   "not-replaced": (params: Name & { node: string }) =>
     t("{name} isn’t replaced until {node} confirms that it has stopped.", params),
   recovered: ({ n, ms }: Count & { ms: number }) =>

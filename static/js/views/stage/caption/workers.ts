@@ -11,6 +11,9 @@ import { reassurance, slowRequests } from "./customers.ts";
 
 /** How long a recovery stays news once its workers are back, in lab time. */
 const NEWS_MS = 120_000;
+/** Pods that a zone's outage has left in one place stay news for longer, because the next outage would take them all. */
+const ZONE_NEWS_MS = 600_000;
+const NAMED_APPS_MAX = 3;
 
 const lostWorkers = (store: Tables, isWanted: (row: LostRow) => boolean): string[] =>
   namesOf(store).workers.filter((name) => store.table("lost")[name] && isWanted(store.table("lost")[name]));
@@ -106,6 +109,27 @@ export const evictedWorkers = (store: Tables): Report | undefined =>
     lostWorkers(store, ({ recovered }) => !recovered),
   );
 
+/** Say where the pods are, if a zone's outage has left some apps in one other zone. */
+function whereTheyEndedUp(store: Tables): Claim[] {
+  const [machines, { workers }] = [store.table("machine"), namesOf(store)];
+  const nodes = Object.values(store.table("outage")).at(-1)?.nodes ?? [];
+  const back = machines[nodes[0]]?.zone;
+  const hit = workers.filter((name) => machines[name].zone === back);
+  if (hit.length < 2 || !hit.every((name) => nodes.includes(name))) return [];
+  const pods = Object.values(store.table("pod")).filter((pod) => !pod.system && pod.deleting === null);
+  const apps = Object.entries(store.table("workload")).flatMap(([key, { name }]) => {
+    const [zone, ...others] = new Set(
+      pods.filter((pod) => pod.workload === key).map((pod) => machines[pod.node]?.zone),
+    );
+    return zone && zone !== back && !others.length ? [{ name, zone }] : [];
+  });
+  if (!apps.length) return [];
+  const [{ zone }] = apps;
+  const names = apps.flatMap((app) => (app.zone === zone ? app.name : [])).slice(0, NAMED_APPS_MAX);
+  const isBack = hit.every((name) => machines[name].power === "on" && !store.table("lost")[name]);
+  return [isBack ? claim("stay-in-zone", { names, zone, back }) : claim("in-one-zone", { names, zone })];
+}
+
 /** Report what the latest outage cost, or else the nodes that are still lost. */
 export function aftermath(store: Tables, now: number, needsWorker: boolean, suggests: boolean): Report | undefined {
   const lost = Object.keys(store.table("lost")).filter((name) => store.table("lost")[name].fault !== "booting");
@@ -117,7 +141,9 @@ export function aftermath(store: Tables, now: number, needsWorker: boolean, sugg
   if (!isNews || Object.keys(outage.hurt).some((route) => route && !store.table("route")[route]?.rps)) {
     const workers = lostWorkers(store, ({ fault }) => fault !== "booting");
     const names = workers.length ? workers : lost.slice(0, 1);
-    return names.length ? { level: "warn", happened: [describeLoss(store, names, true)] } : undefined;
+    if (names.length) return { level: "warn", happened: [describeLoss(store, names, true)] };
+    const happened = outage?.end && now - outage.end <= ZONE_NEWS_MS ? whereTheyEndedUp(store) : [];
+    return happened.length ? { level: "ok", happened, otherwise: [] } : undefined;
   }
   const bare = Object.values(store.table("pod")).find(
     (pod) => outage.nodes.includes(pod.node) && !pod.owner && !pod.system && pod.deleting !== null,
@@ -134,7 +160,7 @@ export function aftermath(store: Tables, now: number, needsWorker: boolean, sugg
   return {
     level: "ok",
     about: "outage",
-    happened: [claim("recovered", { n: outage.failed, ms })],
+    happened: [claim("recovered", { n: outage.failed, ms }), ...whereTheyEndedUp(store)],
     next: present(
       bare && claim("no-owner", { name: bare.name }),
       suggestion,

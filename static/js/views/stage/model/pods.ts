@@ -62,6 +62,15 @@ export function findShortage(
     .find(({ pod, resource, gap }) => gap < pod[resource]);
 }
 
+/** Return the only zone that has no Ready worker, if a spread rule keeps all of some pods out of the others. */
+export function awaitedZone(store: Tables, pods: PodRow[]): string | undefined {
+  if (!pods.length || !pods.every((pod) => store.table("protection")[podKey(pod)]?.spread)) return undefined;
+  const byZone = Object.groupBy(inventory(store).workers, (name) => store.table("machine")[name].zone);
+  const zones = Object.keys(byZone);
+  const down = zones.filter((zone) => byZone[zone]!.every((name) => store.table("node")[name]?.ready !== "True"));
+  return down.length === 1 && zones.length > 1 ? down[0] : undefined;
+}
+
 /** Return whether a table has another row with the same name, so that only a namespace tells them apart. */
 export const hasNamesake = (table: Record<string, { name: string }>, key: string): boolean =>
   Object.entries(table).some(([other, { name }]) => other !== key && name === table[key]?.name);
@@ -236,6 +245,8 @@ function queueReason({ store }: View, pods: PodRow[], isBusy: boolean): Span | u
   const scheduler = pods.find((pod) => pod.scheduler)?.scheduler;
   if (scheduler) return { text: t("needs {scheduler}", { scheduler }), level: "warn" };
   const shortage = findShortage(store);
+  const zone = !shortage && awaitedZone(store, pods);
+  if (zone) return { text: t("waiting for zone {zone}", { zone }), level: "warn", term: "topology-spread" };
   // One size would be wrong for some of the pods.
   if (shortage && new Set(pods.map((pod) => pod[shortage.resource])).size > 1) return undefined;
   const text = shortage

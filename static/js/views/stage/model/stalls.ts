@@ -6,7 +6,7 @@ import { quorumOf } from "../../../core/quorum.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
 import { number, t } from "../../../words.js";
 import { has, type View } from "../view.ts";
-import { type Block, present, type Stall } from "./scene.ts";
+import { type Block, present, type Resource, type Stall } from "./scene.ts";
 
 /** A pod that uses this much more than it requests is busy. */
 const BURSTING = 1.15;
@@ -95,7 +95,7 @@ export const describeStall = ({ shutter, isMissed, load, rates, protections }: S
   );
 
 /** Return the pods that have left a worker and the API, while requests are still sent to them. */
-export function departedBlocks(view: View, node: string): (Block & { created: number })[] {
+export function departedBlocks(view: View, node: string, resource: Resource): (Block & { created: number })[] {
   const { store } = view;
   // A large lab has no rows for most pods, and a pod that was deleted by force may still be running.
   if (!has(view, "shutters") || !view.explains || store.table("tile")[node]) return [];
@@ -105,6 +105,8 @@ export function departedBlocks(view: View, node: string): (Block & { created: nu
   );
   return [...new Map(piles.map((pile) => [pile.pod, pile])).values()].map(({ pod, service, created }) => {
     const [row, name] = [store.table("service")[service], service.split("/")[1]];
+    // Where pods are as wide as their requests, it leaves a gap like one of its Service's other pods.
+    const sibling = has(view, "widths") && row?.endpoints?.[0];
     return {
       key: pod,
       created,
@@ -112,7 +114,7 @@ export function departedBlocks(view: View, node: string): (Block & { created: nu
       label: `${pod.split("/")[1]}, ${t("stopped, but still gets requests")}`,
       badge: t("stopped"),
       status: "gone",
-      size: 0,
+      size: (sibling && store.table("pod")[sibling]?.[resource]) || 0,
       marks: ["departed"],
       color: row ? serviceColor(row) : nameColor(name),
     };

@@ -72,6 +72,7 @@ export function buildWorkers(
     ),
   );
   const zones = isLarge ? [] : zonesOf(view, rows);
+  for (const row of rows.filter(({ zone }) => zone && zones.length)) row.label += `, ${t("Zone {zone}", row)}`;
   if (zones.length) rows.sort((a, b) => Number(b.isMember) - Number(a.isMember) || a.zone.localeCompare(b.zone));
   const spares = machines.filter((name) => !isMemberName(name) && !store.table("machine")[name]);
   const capacity = Math.max(1, rows.at(-1)?.capacity ?? 0);
@@ -112,7 +113,7 @@ function workerRow(
   const shown = [...new Set([...usual, ...pods.filter((pod) => pod.system && culprits.includes(podKey(pod)))])].map(
     toBlock,
   );
-  for (const block of departedBlocks(view, name))
+  for (const block of departedBlocks(view, name, resource))
     shown.splice(usual.filter((pod) => byAge(pod, { ...block, name: block.key.split("/")[1] }) < 0).length, 0, block);
   if (view.explains) shown.push(...strayBlocks(store, name));
   const blocks = store.table("tile")[name] && !has(view, "only") ? lettersAsBlocks(store, name) : shown;
@@ -152,7 +153,7 @@ function workerRow(
     zone: machine.role === "worker" ? machine.zone : "",
     isMember: machine.role !== "worker",
     system: {
-      size: blocks.reduce((rest, block) => rest - block.size, capacity - free),
+      size: blocks.reduce((rest, block) => rest - (block.marks.includes("departed") ? 0 : block.size), capacity - free),
       text: pods.some((pod) => isLeftOut(view, pod)) ? t("other") : blocks === shown ? t("system") : t("requested"),
     },
     notes: present<Span>(isOff ? { text: t("Off"), level: "bad" } : !isHidden && real, isRecordNews && recorded),

@@ -130,8 +130,9 @@ function statusOf(
       term: "rollout",
     };
   const level = ready >= wanted ? "" : ready ? "warn" : "bad";
-  // Below the control plane's nodes, room is short, and the scale buttons already have a healthy workload's number.
-  if (!level && view.controls && has(view, "members") && !has(view, "replicas", "template")) return undefined;
+  // Below the control plane's nodes, room is short, and the scale buttons already say how many it wants.
+  if (view.controls && has(view, "members") && !has(view, "replicas", "template"))
+    return level ? { text: t("{ready} of {wanted} ready", params), level, term: "replicas" } : undefined;
   const text = all > ready ? t("Want {wanted}, have {ready} ready", params) : t("Want {wanted}, have {ready}", params);
   return { text, level, term: "replicas" };
 }

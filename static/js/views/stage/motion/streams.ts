@@ -5,12 +5,12 @@ import { keyOfFlow, type Route } from "../roads.ts";
 import { type Point, rounded, type Wire } from "../wires.ts";
 import type { Leg, Stream } from "./painter.ts";
 
-/** The default shop gets this many figures per second. More traffic gets more, but not quite in proportion. */
-const USUAL = { figures: 1.6, requests: 650 };
-const GROWTH = 0.8;
+/** Black Friday, like the default lab, fills the street with this many figures per second. More traffic gets more, but not quite in proportion. */
+const USUAL = { figures: 3.4, requests: 650 };
+const GROWTH = 0.95;
 const FIGURES_PER_SECOND = { min: 0.5, max: 7 };
 /** Dots are smaller and faster than customers. */
-const DOTS_PER_FIGURE = 4;
+const DOTS_PER_FIGURE = 2;
 /** Even a few failures are worth seeing, so they get this share of the figures in all. */
 const TROUBLE_SHARE_MIN = 0.2;
 const HEARTBEATS_PER_SECOND_MAX = 1.2;
