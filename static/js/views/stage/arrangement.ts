@@ -56,6 +56,8 @@ const INGRESS_EM = 5;
 const NARROW_EM = 35;
 /** A worker needs this width to have its name on its left. */
 const SIDE_LABELS_EM = { usual: 28, sized: 34 };
+/** In less width than this, a floor's counters have no room for their names. */
+const COUNTERS_EM_MIN = 22;
 const CAPTION_EM = 3.6;
 /** A worker's height with extra large and full-size pods, and the least that it can have. */
 const WORKER_EM = { roomy: 9.6, full: 7.6, withSideLabel: 3.4, withTopLabel: 5 };
@@ -143,7 +145,7 @@ export function arrange(scene: Scene, size: Size, display: Display, prefersPlain
   const isOneColumn = shape === "narrow" ? wantsWidth || rows.length < 2 || isTower : !isGrid;
   const columns = isOneColumn ? 1 : rows.length > 8 && (shape === "narrow" || room > 34) ? 3 : 2;
   const isSized = isOneColumn && (scene.isAboutSizes || rows.some(({ wanted }) => wanted));
-  const hasCounters = isSized && mayHaveCounters && (wantsWidth || isTower || room >= SIDE_LABELS_EM.sized);
+  const hasCounters = isSized && mayHaveCounters && room >= (wantsWidth ? COUNTERS_EM_MIN : SIDE_LABELS_EM.sized);
   const hasSideLabels =
     hasCounters || isTower || needsLowRows || room / columns >= (isSized ? SIDE_LABELS_EM.sized : SIDE_LABELS_EM.usual);
   const isBuilding = columns === 1 && (hasSideLabels || !isSized);

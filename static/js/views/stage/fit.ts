@@ -67,7 +67,7 @@ function hideLongLabels(stage: HTMLElement): void {
   for (const label of labels.filter(
     (each) =>
       each.matches("[data-optional]") &&
-      (each.offsetWidth > each.parentElement!.offsetWidth || each.scrollWidth > each.offsetWidth + 1),
+      (each.offsetWidth > each.parentElement!.offsetWidth || each.scrollWidth > each.clientWidth + 1),
   ))
     label.hidden = true;
 }
