@@ -36,6 +36,7 @@ from tools import (
     bench_class,
     bench_clients,
     bench_close_ups,
+    bench_dials,
     bench_exams,
     bench_gradebook,
     bench_lessons,
@@ -390,6 +391,12 @@ def drawing() -> list[Row]:
 def close_ups() -> list[Row]:
     """Measure how long a close-up takes to appear."""
     return list(bench_close_ups.measure_openings(make_row))
+
+
+@bench
+def dials() -> list[Row]:
+    """Measure how long a day's dial takes to redraw its run."""
+    return list(bench_dials.measure_dials(make_row))
 
 
 @bench

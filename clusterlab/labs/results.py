@@ -20,6 +20,9 @@ from simulation.kernel.records import Json
 from simulation.scenarios.runner import TooMuchWork
 from simulation.why.sentences import render_sentence
 
+AHEAD = 100
+"""The priority of a job whose result nobody needs yet. It goes last, until someone asks for the result."""
+
 
 def refuse(text: str, status: int) -> HttpResponse:
     """Return an error that the page shows."""
@@ -32,12 +35,16 @@ def respond(
     enqueue: Callable[[str], Job],
     part: int = 0,
     waits: bool = False,
+    allowance: tuple[str, int] | None = None,
+    is_ahead: bool = False,
 ) -> HttpResponse:
     """Return a request's result, or 202 and its place in the queue.
 
     enqueue: queues the job, with the name that it has to publish under as its ID. Only the first request calls it.
     part: the one to return, if the job publishes its result in parts.
     waits: lets the first request wait briefly for a job that can start right away, which is faster than repeating it.
+    allowance: the name and size of the hourly limit that a new job counts against, if it has its own.
+    is_ahead: says that nobody needs the result yet, so `enqueue` gives its job the priority AHEAD.
     """
     name = _name(request)
     # A job is deleted once its result is saved, so look for the job first.
@@ -45,7 +52,7 @@ def respond(
     if content := keys.connection().get(_key(name, part)):
         return _send(content)
     if job is None:
-        if not try_consume_as(actor, "outage", limits.OUTAGE_JOBS_PER_HOUR):
+        if not try_consume_as(actor, *(allowance or ("outage", limits.OUTAGE_JOBS_PER_HOUR))):
             return refuse(
                 gettext("You’ve run too many tests this hour. Try again later."), TOO_MANY
             )
@@ -53,6 +60,9 @@ def respond(
         # Only the head of the queue waits, so that a whole class can't occupy the server's threads.
         if waits and queues.place_of(job) <= 1 and (content := _wait_for(_key(name, part))):
             return _send(content)
+    if job.priority == AHEAD and not is_ahead:
+        job.priority = 0
+        Job.objects.filter(id=name).update(priority=0)
     if job.error:
         return refuse(gettext("The replay failed because of an error on the server."), 500)
     return JsonResponse({"place": queues.place_of(job)}, status=202)
@@ -68,12 +78,6 @@ def _wait_for(key: str) -> bytes:
             return bytes(content)
         time.sleep(limits.RESULT_POLL_S)
     return b""
-
-
-def find(request: tuple[object, ...]) -> Json | None:
-    """Return a request's result, if it's there."""
-    content = keys.connection().get(_key(_name(request)))
-    return msgspec.json.decode(gzip.decompress(content)) if content else None
 
 
 def publish(name: str, language: str, compute: Callable[[], Json]) -> None:

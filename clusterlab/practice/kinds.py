@@ -94,7 +94,11 @@ class Kind:
         """Return the fields to save with a passing grade."""
         return {}
 
-    def keep_win(self, row: AttemptTask, level: LevelTry, disaster: Disaster) -> Json:
+    def prepare_try(self, row: AttemptTask, lab: Lab) -> Snapshot:
+        """Return what a try on the stage tests, given a copy of the learner's lab."""
+        return Snapshot.take_uncompressed(lab)
+
+    def keep_win(self, row: AttemptTask, lab: Lab, level: LevelTry, disaster: Disaster) -> Json:
         """Save what a winning try on the stage leaves, and return what its report adds."""
         return {}
 

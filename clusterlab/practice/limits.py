@@ -44,4 +44,7 @@ SUBMIT_PAUSE_S = 0.03
 """How long SQLite is left to other processes after each submission."""
 
 LEVEL_MOVE_BYTES_MAX = 4_000
-"""A request from a survival level's stage, which is stored with its job. The page's have about 300 bytes."""
+"""A request from a survival level's stage, which is stored with its job. The page's have about 300 bytes, and a shop."""
+
+PREVIEWS_PER_HOUR = 1_000
+"""The runs that one learner's dials can ask for. Opening a dial asks for up to six, and the week takes about 100."""

@@ -4,14 +4,18 @@ from typing import Any
 
 from clusterlab.content.tasks import schema
 from clusterlab.content.tasks.level import Disaster, LevelTry
+from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.shop_file import SHOP_FILE, with_shop
+from clusterlab.content.week.reopening import reopen
 from clusterlab.practice.kinds import Opened, register, restrict
 from clusterlab.practice.models import AttemptTask
 from clusterlab.practice.survival.kind import Survival
-from clusterlab.series import next_steps, receipts, salvage, workspace
+from clusterlab.series import limits, next_steps, receipts, salvage, workspace
 from clusterlab.series.catalog import WEEK, find_step
 from simulation.kernel.records import Json
+from simulation.lab.lab import Lab
 from simulation.lab.pieces.stored_limits import limit_manifests
+from simulation.scenarios.runner import Snapshot
 
 
 @register
@@ -42,6 +46,14 @@ class Day(Survival):
         days = next_steps.list_days(next_steps.Place(row.attempt.person, WEEK))
         context |= {"days": days, "today": step.name}
 
-    def keep_win(self, row: AttemptTask, level: LevelTry, disaster: Disaster) -> Json:
+    def prepare_try(self, row: AttemptTask, lab: Lab) -> Snapshot:
+        """Test the shop that would open tomorrow. If none would, the lab itself shows what's wrong."""
+        sandbox = open_sandbox(Snapshot.take_uncompressed(lab), {})
+        # A command that was still running when the try began counts too.
+        sandbox.lab.advance(lab.now + limits.COMMANDS_FINISH_MS)
+        shop = salvage.describe_cluster(row.task, sandbox.lab.world)
+        return reopen(row.task, lab.genesis, shop) or super().prepare_try(row, lab)
+
+    def keep_win(self, row: AttemptTask, lab: Lab, level: LevelTry, disaster: Disaster) -> Json:
         """Save the shop and the receipt."""
-        return receipts.keep_win(row, level, disaster)
+        return receipts.keep_win(row, lab.world.outside.files.get(SHOP_FILE, ""), level, disaster)

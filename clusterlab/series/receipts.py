@@ -7,8 +7,6 @@ from clusterlab.content.languages import LANGUAGES
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of
 from clusterlab.content.tasks.shop_file import SHOP_FILE
-from clusterlab.content.week.registry import all_days
-from clusterlab.content.week.schema import Day
 from clusterlab.content.week.shops import list_new_lines
 from clusterlab.practice.models import AttemptTask
 from clusterlab.practice.survival.report import describe_result
@@ -17,9 +15,8 @@ from clusterlab.series.shop_text import combine
 from simulation.kernel.records import Json
 
 
-def keep_win(row: AttemptTask, level: LevelTry, disaster: Disaster) -> Json:
-    """Save a day's win. Return the manifests for the page to write to the lab's file, and their new lines."""
-    # A command that was still running when the try began has finished by the time it's tested.
+def keep_win(row: AttemptTask, file: str, level: LevelTry, disaster: Disaster) -> Json:
+    """Save a day's win. Return the manifests for the page to write to the lab's `file`, and their new lines."""
     world, reports = level.survival.prepared[0].thaw().world, dict[str, Json]()
     # A lab that reopened from the winning shop loses nothing, so the first win's number stays.
     first = row.receipt["reports"][get_language()]["before"] if row.receipt else 0
@@ -28,7 +25,7 @@ def keep_win(row: AttemptTask, level: LevelTry, disaster: Disaster) -> Json:
             reports[language] = describe_result(level, disaster)
         reports[language]["before"] = max(first, disaster.worst_loss)
     shop = save_shop(row, salvage.describe_cluster(row.task, world), reports)
-    return {"shop": shop, "saved": list_new_lines(world.outside.files.get(SHOP_FILE, ""), shop)}
+    return {"shop": shop, "saved": list_new_lines(file, shop)}
 
 
 def save_shop(row: AttemptTask, tried: str, reports: dict[str, Json]) -> str:
@@ -47,18 +44,13 @@ def save_shop(row: AttemptTask, tried: str, reports: dict[str, Json]) -> str:
     return shop
 
 
-def describe_receipt(row: AttemptTask, day: Day) -> Json | None:
-    """Return the report and the stamps of an attempt's latest win, if it has one."""
+def describe_receipt(row: AttemptTask) -> Json | None:
+    """Return the report of an attempt's latest win, if it has one."""
     if not row.won_shop:
         return None
-    language = get_language()
-    stamps = [(each.name, each.texts[language].short) for each in all_days()[: day.number - 1]]
-    stamps.append((day.name, day.texts[language].subject))
     if row.receipt:
-        report = row.receipt["reports"][language]
-    else:
-        # An older win only kept its grade.
-        grade = msgspec.convert(row.best_win, Grade | None)
-        report = {"outcome": "won", "headline": gettext("Survived"), "detail": "", "trials": []}
-        report["cost"] = grade and cost_of(row.task.definition, grade)
-    return {"report": report, "stamps": [{"id": id, "name": name} for id, name in stamps]}
+        return dict(row.receipt["reports"][get_language()])
+    # An older win only kept its grade.
+    grade = msgspec.convert(row.best_win, Grade | None)
+    report = {"outcome": "won", "headline": gettext("Survived"), "detail": "", "trials": []}
+    return report | {"cost": grade and cost_of(row.task.definition, grade)}

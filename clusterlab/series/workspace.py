@@ -18,6 +18,7 @@ from clusterlab.series import progress
 from clusterlab.series.catalog import WEEK, Step
 from clusterlab.series.nights import offer_night
 from clusterlab.series.receipts import describe_receipt
+from simulation.chaos.report import ROLLOUT
 from simulation.kernel.records import Json
 
 
@@ -51,13 +52,14 @@ def describe_day(step: Step, row: AttemptTask) -> Json:
                 for name in ("title", "subject", "owner", "piece", "thanks", "takeaway")
             },
             "name": day.name,
+            "is_release": day.file.disaster.kind == ROLLOUT,
             "shop": own_shop.latest_shop(person.pk).name,
             "apps": dict(
                 zip(row.task.definition.chaos.apps, map(to_plain_text, purposes), strict=True)
             ),
             "changes": _find_owners_lines(step, row.task.files[SHOP_FILE]),
             "left": len(days) - day.number,
-            "receipt": describe_receipt(row, day),
+            "receipt": describe_receipt(row),
             # The last day leads to the finished shop, which offers the night.
             "night": tomorrow and msgspec.to_builtins(offer_night(person, step)),
             "tomorrow": tomorrow

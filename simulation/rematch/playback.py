@@ -5,9 +5,10 @@ from simulation.chaos.report import DRAIN, ROLLOUT, TRAFFIC
 from simulation.chaos.trial import replay_failure
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
-from simulation.kernel.units import MINUTE, SECOND, Duration
+from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
 from simulation.kube.network.traffic.failures import OVERLOADED
 from simulation.kube.world import World
+from simulation.projection.frame import FrameFolder
 from simulation.rematch.trial import Trial
 from simulation.scenarios.recording import Recorder
 from simulation.scenarios.runner import Snapshot
@@ -91,7 +92,34 @@ class TrialPlayback:
         log = lab.world.outages
         while lab.now < end and not (log and log.outages and log.outages[-1].end):
             lab = playback.play_to(min(lab.now + SECOND, end))
-        return [*map(self._count_as_trial, build_latest_story(self._history, lab, first_entry))]
+        steps = [*map(self._count_as_trial, build_latest_story(self._history, lab, first_entry))]
+        if earlier := steps and self._explain_earlier_cut(steps[0].cue.since):
+            return [*earlier, *(each for each in steps if each.cue.phase != "unnoticed")]
+        return steps
+
+    def _explain_earlier_cut(self, until: Instant) -> list[Step]:
+        """Return the steps of a power cut that ended before a time, if the hurt app's pods left for good."""
+        returns = [at for at, line in self.recording.commands if line.startswith("power-on ")]
+        if not returns or returns[0] >= until:
+            return []
+        playback = Playback(self._history)
+        first_entry, lab = playback.lab.world.ledger.next_id, playback.play_to(returns[0] - 1)
+        dark = {name for name, each in lab.world.machines.items() if not each.is_on}
+        story = build_latest_story(self._history, lab, first_entry)
+        steps = [each for each in story if each.cue.phase in ("fault", "replacing")]
+        lab, app = playback.play_to(until - 1), self.trial.worst_affected[0]
+        if len(steps) < 2 or any(e.spec.node_name in dark for e in pods_of(lab.world, app.key)):
+            return []
+        (cue, scene, line), folder = steps[-1], FrameFolder(lab)
+        stayed = Step(
+            cue._replace(phase="returning", since=returns[0]),
+            scene._replace(at=lab.now, tables=folder.snapshot()),
+            line._replace(
+                sentences=[sentence("none-moved-back", app=app.name), sentence("never-moved")],
+                highlights=[f"pod/{app.name}"],
+            ),
+        )
+        return [*steps, stayed]
 
     def _count_as_trial(self, step: Step) -> Step:
         """Replace the outage's count of failed requests with the trial's count.

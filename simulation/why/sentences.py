@@ -31,6 +31,8 @@ SENTENCES = {
     "why-too-many": "So many nodes were down that it paused evictions.",
     "why-tolerated": "Its pods tolerate that without a time limit.",
     "why-evicted": "The wait ended, and Kubernetes evicted pods from {node}.",
+    "why-none-moved-back": "The power came back, but no {app} pod moved back.",
+    "why-never-moved": "Kubernetes leaves a running pod where it is.",
     "why-replaced": "The wait ended, so Kubernetes started a new {app} pod on {node}.",
     "why-no-owner": "No Deployment owns the {app} pod, so nothing replaced it.",
     "why-held": "A StatefulSet only replaces {app} once its node confirms that the old pod has stopped.",

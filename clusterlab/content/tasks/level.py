@@ -29,7 +29,7 @@ class Disaster(Record):
     losses: dict[str, int] = {}
     """The most requests that the untouched lab loses, by group of failures."""
     worst_loss: int = 0
-    """The most that it loses in one trial, including those that no design could have saved."""
+    """The requests that it loses in this trial, including those that no design could have saved."""
 
 
 def is_level(definition: Definition) -> bool:
@@ -99,14 +99,18 @@ class LevelTry:
             has_failed, failure = trial.result.status == FAILED, trial.failure
             # A day's own disaster has to be fixed before an earlier day's matters.
             is_today = failure.group == self.today
-            return has_failed, is_today, trial.is_stuck, trial.lost, *resemblance(failure)
+            # The learner has guessed which apps break, so a day shows as many of them as it can.
+            victims = is_today * sum(e.status == FAILED for e in trial.result.cells.values())
+            return has_failed, is_today, trial.is_stuck, victims, trial.lost, *resemblance(failure)
 
         return max(self.trials if trials is None else trials, key=rank, default=None)
 
     def run_first_trial(self, opening: Disaster) -> Trial | None:
-        """Return the trial that a win would show, without running the others."""
+        """Return the opening's trial if it still fails, or else the one that a win would show."""
+        if (same := self.find_trial(opening.failure)) and same.result.status == FAILED:
+            return same
         ranked = sorted(self.list_failures(), key=self._compare_with(opening), reverse=True)
-        return next(iter(self.run_trials(ranked[:1], will_play=True)), None)
+        return self.find_trial(ranked[0].id) if ranked else None
 
     def _compare_with(self, opening: Disaster) -> Callable[[Failure], tuple[bool, ...]]:
         world = self.survival.prepared[0].thaw().world
@@ -130,7 +134,7 @@ class LevelTry:
             return Disaster()
         cells = (pair for each in trials for pair in each.result.cells.items())
         victims = sorted({key for key, cell in cells if cell.status == FAILED})
-        failure, most = worst.failure, max(each.lost + each.lost_to_cluster for each in trials)
+        failure, most = worst.failure, worst.lost + worst.lost_to_cluster
         return Disaster(
             failure.id, failure.group, worst.worst_affected[0].key, victims, losses, most
         )

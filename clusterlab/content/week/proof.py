@@ -5,43 +5,42 @@ from collections.abc import Callable, Iterator, Sequence
 from clusterlab.content.alerts.proof import Trial
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.level import LevelTry, cost_of
-from clusterlab.content.tasks.sandbox import prepare_lab
-from clusterlab.content.tasks.schema import Task
+from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.content.week import dials, nights, registry, shops
 from clusterlab.content.week.loader import DAY_FILE
+from clusterlab.content.week.reopening import reopen
 from clusterlab.content.week.schema import Day
 from simulation.lab.genesis import Genesis
 from simulation.lab.pieces.catalog import REPLICAS
 from simulation.scenarios.player import CREATED_AT
-from simulation.scenarios.runner import Snapshot, first_snapshot
+from simulation.scenarios.runner import Snapshot
 
 SEEDS = (7, 1, 2, 3)
 """Learners' labs have the first one."""
 
 
-def open_day(task: Task, seed: int) -> Snapshot:
-    """Return a day's lab as it opens."""
-    genesis = Genesis(seed, task.definition.lab.scenario, task.scenario, CREATED_AT)
-    return Snapshot.take_uncompressed(prepare_lab(task, first_snapshot(genesis)))
-
-
 def find_mistakes(day: Day, seed: int) -> Iterator[str]:
     """Describe what's wrong with a day on one seed."""
     task = registry.build_task(day)
-    start, apps = open_day(task, seed), task.definition.chaos.apps
+    genesis = Genesis(seed, task.definition.lab.scenario, task.scenario, CREATED_AT)
+    morning, apps = task.files[SHOP_FILE], task.definition.chaos.apps
+
+    def open_shop(shop: str) -> Snapshot:
+        lab = reopen(task, genesis, shop)
+        assert lab, f"This shop doesn't open:\n{shop}"
+        return lab
+
+    start = open_shop(morning)
     if not any(LevelTry(task, start, start).find_disaster().losses.values()):
         yield "Yesterday's shop loses no request in this disaster."
-    final = start
-    for move in day.file.solution:
-        final = dials.turn_dial(final, move.piece, dict.fromkeys(move.apps, shops.dial_of(move)))
-    solved = LevelTry(task, start, final)
+    solved = LevelTry(task, start, open_shop(shops.solve(day, morning)))
     if failed := [name for name, each in solved.grade.checks.items() if not each.passed]:
         yield f"The solution fails {failed[0]}: {solved.grade.checks[failed[0]]}"
     elif (cost := cost_of(task.definition, solved.grade) or 0) < day.file.budget.best:
         yield f"The solution costs {cost}, which is less than the best known cost."
     if day.file.piece != REPLICAS:
         for values in (*({app: 3} for app in apps), dict.fromkeys(apps, 4)):
-            tried = LevelTry(task, start, dials.turn_dial(start, REPLICAS, values))
+            tried = LevelTry(task, start, open_shop(dials.turn_dial(morning, REPLICAS, values)))
             is_survived = not tried.find_disaster().victims
             if is_survived and tried.grade.has_passed:
                 yield f"More replicas alone win this day: {values}."

@@ -1,11 +1,12 @@
-"""What the stage gets for a level's opening or a try: the verdict, each trial's result, and a recording."""
+"""What the stage gets for a level's opening, a preview or a try: the verdict, each trial's result, and a recording."""
 
 from collections.abc import Iterator
 
 from django.utils.translation import get_language, gettext
 
-from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of
+from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of, find_budget
 from clusterlab.content.tasks.schema import WEEK
+from clusterlab.content.tasks.survival import measure_cost
 from clusterlab.content.variants import fill
 from clusterlab.content.week import dials
 from clusterlab.content.week.registry import find_day
@@ -13,6 +14,8 @@ from clusterlab.practice.survival.verdict import (
     LOST,
     Verdict,
     day_of,
+    describe_symptom,
+    find_victim,
     judge_opening,
     judge_try,
     retell,
@@ -36,6 +39,19 @@ def describe_opening(level: LevelTry, failure: str, is_protected: bool) -> Json:
     verdict = judge_opening(level, trial, disaster, is_protected)
     report = _describe(verdict, trials, trial) | {"cost": None, "disaster": disaster}
     return report | (_record(level, trial, is_protected) if trial else {})
+
+
+def describe_preview(level: LevelTry, disaster: Disaster) -> Json:
+    """Return the one trial that's most like a disaster, with its recording and the shop's cost."""
+    if (trial := level.run_first_trial(disaster)) is None:
+        return {"trials": []}
+    budget, playback = find_budget(level.task.definition), level.replay(trial)
+    has_failed = trial.result.status == FAILED
+    return playback.describe() | {
+        "trials": [_describe_trial(trial) | {"is_played": True}],
+        "detail": describe_symptom(trial) if has_failed else _excuse([trial], disaster),
+        "cost": budget and measure_cost(level.survival.prepared[0], budget[1].unit),
+    }
 
 
 def describe_progress(level: LevelTry, first: Trial, is_protected: bool) -> Iterator[Json]:
@@ -121,7 +137,8 @@ def _describe_trial(trial: Trial) -> Json:
         "id": failure.id,
         "kind": failure.group,
         "title": ReportFormatter(gettext).sentence(failure.title),
-        "is_zone": failure.kind == ZONE,
+        "strikes": failure.kind,
+        "app": find_victim(trial)[0].key,
         "excused": trial.lost_to_cluster,
         "name": _name_stamp(failure),
         "is_survived": trial.result.status != FAILED,

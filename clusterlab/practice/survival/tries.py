@@ -1,4 +1,4 @@
-"""A survival level's stage: plays the opening disaster, judges a try, and tells its story. All of it runs on copies."""
+"""A survival level's stage: plays the disaster, previews a shop, judges a try, and tells its story, all on copies."""
 
 import hashlib
 from collections.abc import Iterator
@@ -14,6 +14,8 @@ from django.views.decorators.http import require_POST
 
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of
+from clusterlab.content.tasks.schema import WEEK
+from clusterlab.content.week.reopening import reopen
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import TRIES, Job
 from clusterlab.labs import results
@@ -22,10 +24,18 @@ from clusterlab.practice import actions, attempts, limits, snapshots
 from clusterlab.practice.kinds import kind_of
 from clusterlab.practice.models import AttemptTask, SavedWork
 from clusterlab.practice.snapshots import Cutoff
-from clusterlab.practice.survival.report import describe_opening, describe_progress, describe_try
+from clusterlab.practice.survival.report import (
+    describe_opening,
+    describe_preview,
+    describe_progress,
+    describe_try,
+)
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
 from simulation.lab.genesis import ENGINE
+from simulation.lab.lab import Lab
+from simulation.lab.limits import FILES_BYTES_MAX
+from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import Snapshot
 from simulation.why.story import describe_story
 
@@ -36,15 +46,19 @@ class Move(msgspec.Struct):
     """A request from the stage. The page repeats it, with the same ID, until the result is ready."""
 
     id: str
-    do: Literal["opening", "try", "why"]
+    do: Literal["opening", "preview", "try", "why"]
     disaster: Disaster = Disaster()
-    """What the opening returned. It only affects the wording, and which of several wins is played."""
+    """What the opening returned. It chooses a preview's trial, and which of a try's wins is played."""
     moment: tuple[Count, Count] | None = None
     """For Why?, the journal position and the lab time that a try returned. The opening has none."""
     failure: str = ""
     """For Why?, the ID of the trial that was played. For an opening, the one to play instead of the worst."""
     part: Count | None = None
     """Asks for a try in parts: a trial to play, each stamp as it's earned, and then the verdict."""
+    shop: str = ""
+    """The manifests to preview, or whose preview Why? is about."""
+    is_ahead: bool = False
+    """Says that the learner hasn't chosen this preview's shop yet."""
 
 
 @never_cache
@@ -70,10 +84,21 @@ def play(request: HttpRequest, id: str, number: int) -> HttpResponse:
     def enqueue(name: str) -> Job:
         cutoff = msgspec.msgpack.encode(_find_cutoff(lab, move)).hex()
         arguments = name, row.pk, text, cutoff, is_protected(), get_language()
-        return work.enqueue(*arguments, id=name, owner=owner)
+        priority = results.AHEAD if move.is_ahead else 0
+        return work.enqueue(*arguments, id=name, owner=owner, priority=priority)
 
     if move.do == "opening":
         return results.respond(owner, _identify_opening(row, is_protected(), move.failure), enqueue)
+    if move.do == "preview":
+        return results.respond(
+            owner,
+            # Everyone with the same shop shares it, whatever they opened the day with.
+            (work.name, ENGINE, row.variant | {"seed": 0, "files": {}}, move.disaster, move.shop),
+            enqueue,
+            waits=not move.is_ahead,
+            allowance=("previews", limits.PREVIEWS_PER_HOUR),
+            is_ahead=move.is_ahead,
+        )
     return results.respond(owner, (work.name, lab, text), enqueue, part)
 
 
@@ -87,13 +112,6 @@ def _identify_opening(
     return work.name, ENGINE, variant, undated, digest, is_protected, failure
 
 
-def _date_like_opening(row: AttemptTask, start: Snapshot) -> Snapshot:
-    """Give a start the shared opening's date. A restarted pod's name depends on it, and so does its timing."""
-    opening = results.find(_identify_opening(row, is_protected=False)) or {}
-    born_at = opening.get("born_at", start.genesis.born_at)
-    return Snapshot(msgspec.structs.replace(start.genesis, born_at=born_at), start.content)
-
-
 def _require_open(row: AttemptTask, move: Move) -> None:
     actions.require_no_exam(row.attempt.person)
     if not attempts.is_on_stage(row):
@@ -102,9 +120,14 @@ def _require_open(row: AttemptTask, move: Move) -> None:
         raise actions.Refusal(gettext("This attempt has ended."))
     if row.link is None:
         raise actions.Refusal(gettext("This task's lab isn't ready yet. Try again in a moment."))
-    if move.do == "why" and (reason := row.withheld.cause):
+    if move.do in ("preview", "why") and (reason := row.withheld.cause):
         raise actions.Refusal(reason, 403)
-    if len(msgspec.json.encode(move)) > limits.LEVEL_MOVE_BYTES_MAX:
+    takes_shop = move.do in ("preview", "why") and row.task.source == WEEK
+    if len(
+        msgspec.json.encode(move)
+    ) > limits.LEVEL_MOVE_BYTES_MAX + takes_shop * FILES_BYTES_MAX or (
+        not takes_shop if move.shop else move.do == "preview"
+    ):
         raise actions.Refusal(
             gettext("ClusterLab couldn't read that request. Reload the page and try again."), 400
         )
@@ -114,7 +137,7 @@ def _find_cutoff(lab: str, move: Move) -> Cutoff | None:
     """Return where the work to play ends, or None for the lab as the level opened."""
     if move.do == "try":
         return snapshots.take_cutoff(lab)
-    if move.do == "opening" or move.moment is None:
+    if move.do != "why" or move.moment is None:
         return None
     now, (seq, at) = snapshots.take_cutoff(lab), move.moment
     return Cutoff(lab, min(seq, now.seq), min(at, now.at), [])
@@ -126,12 +149,11 @@ def work(name: str, pk: int, move: str, cutoff: str, is_protected: bool, languag
     parsed = msgspec.json.decode(move, type=Move)
     end = msgspec.msgpack.decode(bytes.fromhex(cutoff), type=Cutoff | None)
     saved = SavedWork.objects.filter(task=pk).select_related("task__attempt").first()
-    is_opening = parsed.do == "opening"
-    # Others may be waiting for a deleted attempt's opening. Their next request queues it again.
-    if saved is None and is_opening:
+    # Others may be waiting for a deleted attempt's opening or preview. Their next request queues it again.
+    if saved is None and parsed.do in ("opening", "preview"):
         return
     results.publish_parts(name, language, lambda: _play(saved, parsed, end, is_protected))
-    if is_opening:
+    if parsed.do == "opening":
         results.keep_opening(name)
 
 
@@ -141,31 +163,39 @@ def _play(
     if saved is None or (cutoff and cutoff.lab != saved.task.link.lab_id):
         raise Refused("why-level-reset")
     row, start = saved.task, saved.start_snapshot
-    if move.do == "why" and cutoff is None:
-        start = _date_like_opening(row, start)
-    final = (
-        Snapshot.take_uncompressed(snapshots.rebuild(cutoff, saved)[0])
-        if cutoff
-        else _unprotected(start)
-    )
+    lab = snapshots.rebuild(cutoff, saved)[0] if cutoff else None
+    if lab:
+        final: Snapshot | None = kind_of(row).prepare_try(row, lab)
+    else:
+        final = reopen(row.task, start.genesis, move.shop) if move.shop else _as_opening(start)
+    if final is None:
+        yield {"trials": [], "steps": []}
+        return
     level = LevelTry(row.task, start, final)
     if move.do == "why":
         trial = level.find_trial(move.failure)
         steps = level.replay(trial).explain_outage() if trial else []
         yield {"steps": describe_story(steps, gettext)}
-    elif cutoff is None:
-        yield describe_opening(level, move.failure, is_protected) | {
-            "born_at": start.genesis.born_at
-        }
+    elif cutoff and lab:
+        moment = {"moment": (cutoff.seq + len(cutoff.waiting), cutoff.at)}
+        yield from _judge(row, lab, level, move, is_protected, moment)
+    elif move.shop:
+        yield describe_preview(level, move.disaster)
     else:
-        first = None if move.part is None else level.run_first_trial(move.disaster)
-        if first:
-            yield from describe_progress(level, first, is_protected)
-        report = describe_try(level, move.disaster, is_protected, shown=first)
-        if level.grade.has_passed:
-            _save_win(row, level.grade)
-            report |= kind_of(row).keep_win(row, level, move.disaster)
-        yield report | {"moment": (cutoff.seq + len(cutoff.waiting), cutoff.at)}
+        yield describe_opening(level, move.failure, is_protected)
+
+
+def _judge(
+    row: AttemptTask, lab: Lab, level: LevelTry, move: Move, is_protected: bool, moment: Json
+) -> Iterator[Json]:
+    first = None if move.part is None else level.run_first_trial(move.disaster)
+    if first:
+        yield from describe_progress(level, first, is_protected)
+    report = describe_try(level, move.disaster, is_protected, shown=first)
+    if level.grade.has_passed:
+        _save_win(row, level.grade)
+        report |= kind_of(row).keep_win(row, lab, level, move.disaster)
+    yield report | moment
 
 
 @transaction.atomic
@@ -178,8 +208,9 @@ def _save_win(row: AttemptTask, grade: Grade) -> None:
     this.update(best_win=msgspec.to_builtins(best))
 
 
-def _unprotected(start: Snapshot) -> Snapshot:
+def _as_opening(start: Snapshot) -> Snapshot:
     """Return the opening lab as the grader gets it. The report leaves out whatever is protected."""
-    lab = start.thaw()
+    # Learners share an opening, and a restarted pod's name and timing depend on the date.
+    lab = Snapshot(msgspec.structs.replace(start.genesis, born_at=CREATED_AT), start.content).thaw()
     lab.sessions.state.is_protected = msgspec.UNSET
     return Snapshot.take_uncompressed(lab)

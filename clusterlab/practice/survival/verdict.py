@@ -34,7 +34,7 @@ def judge_opening(
         values = {"failure": title, "app": trial.worst_affected[0].name}
         return LOST, gettext("%(failure)s, and requests to %(app)s fail.") % values, ""
     if trial.result.status == FAILED:
-        return LOST, _count_losses(trial), _describe_symptom(trial)
+        return LOST, _count_losses(trial), describe_symptom(trial)
     if disaster.victims:
         return SURVIVED, gettext("No request failed."), gettext("Is every machine that safe?")
     return SURVIVED, gettext("Your shop was ready for this."), ""
@@ -92,7 +92,7 @@ def _praise(level: LevelTry, trial: Trial, disaster: Disaster) -> Verdict:
 
 
 def _explain_loss(level: LevelTry, trial: Trial, disaster: Disaster, is_protected: bool) -> Verdict:
-    app = _find_victim(trial)[0]
+    app = find_victim(trial)[0]
     outcome = compare(disaster.losses.get(trial.failure.group, 0), trial)
     failed_kinds = {each.failure.group for each in level.trials if each.result.status == FAILED}
     if (day := day_of(trial.failure)) and trial.failure.group != level.today:
@@ -106,10 +106,11 @@ def _explain_loss(level: LevelTry, trial: Trial, disaster: Disaster, is_protecte
         headline = gettext("%(app)s didn’t survive this failure.") % {"app": app.name}
     else:
         headline = words(sentence(outcome, app=app.name))
-    return LOST, headline, "" if is_protected else _describe_symptom(trial)
+    return LOST, headline, "" if is_protected else describe_symptom(trial)
 
 
-def _find_victim(trial: Trial) -> tuple[App, Cell]:
+def find_victim(trial: Trial) -> tuple[App, Cell]:
+    """Return the app that a trial's verdict is about, and its result."""
     return max(
         ((each, trial.result.cells[each.key]) for each in trial.apps),
         key=lambda pair: (pair[1].status == FAILED, pair == trial.worst_affected),
@@ -118,17 +119,15 @@ def _find_victim(trial: Trial) -> tuple[App, Cell]:
 
 def _count_losses(trial: Trial) -> str:
     if trial.is_stuck or not trial.lost:
-        return gettext("%(app)s didn’t survive this failure.") % {
-            "app": _find_victim(trial)[0].name
-        }
+        return gettext("%(app)s didn’t survive this failure.") % {"app": find_victim(trial)[0].name}
     count = trial.lost + trial.lost_to_cluster
     text = ngettext("%(count)s request failed.", "%(count)s requests failed.", count)
     return text % {"count": f"{count:,}"}
 
 
-def _describe_symptom(trial: Trial) -> str:
+def describe_symptom(trial: Trial) -> str:
     """The chaos test's own sentence often names the fix, which the week leaves for the learner to find."""
-    return retell(trial, _find_victim(trial)[1].causes[0])
+    return retell(trial, find_victim(trial)[1].causes[0])
 
 
 def retell(trial: Trial, cause: Reason) -> str:

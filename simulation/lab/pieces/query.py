@@ -28,12 +28,12 @@ from simulation.lab.pieces.catalog import (
     read_dial,
     set_dial,
 )
-from simulation.lab.pieces.drift import Change, list_drift, read_cluster
+from simulation.lab.pieces.drift import Change, list_drift, read_cluster, save_drift
 from simulation.lab.pieces.manifests import Manifests, identify, name_of
 
 
 def describe_pieces(lab: Lab, query: Json) -> Json:
-    """Return each dial's position in a file and in the cluster, the lines of its piece, and the drift."""
+    """Return each dial's position in a file and in the cluster, its lines, the drift, and the file with that drift."""
     with _reading(lab, query) as text:
         file, cluster = Manifests(read_documents(text)), read_cluster(lab.world)
         apps: Json = {}
@@ -52,7 +52,8 @@ def describe_pieces(lab: Lab, query: Json) -> Json:
         for each in dials:
             each |= {"lines": next(lines), "dial_line": next(lines)[0]}
         drift = list(list_drift(lab.world, file, cluster))[:DRIFT_SHOWN_MAX]
-    return {"text": text, "apps": apps, "drift": [*map(_describe_change, drift)]}
+        shop = save_drift(lab.world, text) if drift else text
+    return {"text": text, "shop": shop, "apps": apps, "drift": [*map(_describe_change, drift)]}
 
 
 def turn_dial(lab: Lab, query: Json) -> Json:

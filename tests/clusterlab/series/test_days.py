@@ -6,12 +6,14 @@ import secrets
 
 import pytest
 
-from clusterlab.content.tasks import survival
 from clusterlab.content.week import registry
+from clusterlab.jobs.models import Job
 from clusterlab.labs import results
 from clusterlab.practice import actions, task_labs
 from clusterlab.practice.models import Attempt, AttemptTask
 from clusterlab.series.shop_text import read_objects
+from simulation.chaos.trial_tree import TrialTree
+from simulation.lab.pieces.query import edit_dial
 from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.week import OWN_LINE, win_day
 
@@ -73,9 +75,9 @@ def test_a_won_day_reopens_with_its_receipt_in_either_language():
     )
 
     assert again.id == won.id
-    assert english["report"]["before"] > 10_000
-    assert all(english["report"][key] == verdict[key] for key in ("headline", "cost", "excuse"))
-    assert korean["report"]["headline"] != verdict["headline"]
+    assert english["before"] > 10_000
+    assert all(english[key] == verdict[key] for key in ("headline", "cost", "excuse"))
+    assert korean["headline"] != verdict["headline"]
 
 
 def test_a_win_with_a_file_that_doesnt_apply_keeps_the_line_as_a_comment():
@@ -150,6 +152,73 @@ def test_simultaneous_starts_make_one_attempt(client, monkeypatch):
     assert [Candidate(day="sunday", client=client).id] == others
 
 
+@pytest.mark.parametrize(
+    ("name", "piece", "apps", "stop"),
+    [
+        ("saturday", "replicas", ["web"], 3),
+        ("monday", "autoscaler", ["web"], 90),
+        ("friday", "priority", ["report"], -10),
+    ],
+)
+def test_a_preview_equals_the_same_trial_in_the_full_test(name, piece, apps, stop):
+    learner = Candidate(day=name).open()
+    disaster = fetch(learner, do="opening")["disaster"]
+    shop = edit_dial(learner.row.task.files["shop.yaml"], piece, apps, stop).text
+    learner.save("shop.yaml", shop)
+    # What else happened in the learner's lab makes no difference.
+    learner.run("kubectl apply -f shop.yaml", "kubectl drain worker-1 --ignore-daemonsets")
+
+    preview = fetch(learner, do="preview", shop=shop, disaster=disaster)
+    first, *_, verdict = play(learner)
+
+    [trial] = preview["trials"]
+    assert trial["lost"] and (preview["recording"], [trial]) == (
+        first["recording"],
+        first["trials"],
+    )
+    assert preview["cost"] == verdict["cost"]
+
+
+def test_learners_with_the_same_shop_share_a_preview_which_waits_until_someone_needs_it():
+    learner, other = (Candidate(day="saturday").open() for _ in range(2))
+    move = {"id": "1", "do": "preview", "shop": registry.known_shop(1)}
+
+    def ask(who, **more):
+        return who.client.post(f"{who.url}/1/play", move | more, "application/json").status_code
+
+    assert ask(learner, is_ahead=True) == 202
+    assert Job.objects.get(task="practice.try").priority == results.AHEAD
+    assert ask(other) == 202
+    assert Job.objects.get(task="practice.try").priority == 0
+    run_jobs("tasks")
+    assert (ask(learner), ask(other)) == (200, 200)
+
+
+def test_manifests_that_start_no_shop_have_no_preview():
+    learner = Candidate(day="saturday").open()
+
+    assert fetch(learner, do="preview", shop="kind: [")["trials"] == []
+    for move in ({"do": "preview"}, {"do": "try", "shop": registry.known_shop(1)}):
+        response = learner.client.post(
+            f"{learner.url}/1/play", {"id": "1"} | move, "application/json"
+        )
+        assert response.status_code == 400
+
+
+def test_sundays_story_starts_at_the_first_power_cut():
+    learner = Candidate(day="sunday").open()
+    failure = fetch(learner, do="opening")["disaster"]["failure"]
+
+    steps = fetch(learner, do="why", failure=failure)["steps"]
+
+    headlines = [each["sentences"][0] for each in steps]
+    assert headlines[0] == "Zone a lost power."
+    assert headlines[2:4] == [
+        "The power came back, but no web pod moved back.",
+        "Zone b lost power.",
+    ]
+
+
 def test_a_try_can_play_before_any_earlier_day_has_run(monkeypatch):
     learner, published = Candidate(day="monday").open(), []
     learner.run("kubectl autoscale deployment web --cpu=50% --min=2 --max=8")
@@ -158,7 +227,7 @@ def test_a_try_can_play_before_any_earlier_day_has_run(monkeypatch):
     def note(function, name):
         return lambda *args, **options: published.append(name(args)) or function(*args, **options)
 
-    monkeypatch.setattr(survival, "run_failure", note(survival.run_failure, lambda a: a[2].script))
+    monkeypatch.setattr(TrialTree, "run", note(TrialTree.run, lambda a: a[1].script))
     monkeypatch.setattr(results.gzip, "compress", note(gzip.compress, lambda a: "published"))
 
     first, *stamps, verdict = play(learner)
@@ -239,9 +308,16 @@ def test_an_opening_is_told_in_beats_and_doesnt_name_the_fix():
     assert opening["detail"] == "Every pod of web, cart, pay had ended up in the dark zone."
 
 
-def test_black_friday_blames_the_lack_of_room():
+def test_black_friday_shows_every_app_that_breaks_and_blames_the_lack_of_room():
     opening = fetch(Candidate(day="friday").open(), do="opening")
 
+    moment = opening["recording"]["frames"][0][0] + opening["decisive_ms"]
+    deltas = [rows for at, rows in opening["recording"]["frames"] if at <= moment]
+    routes = {key: row for rows in deltas for table, key, _, row in rows if table == "route"}
+    failing = [
+        each["service"].replace("/", "/Deployment/") for each in routes.values() if each["failed"]
+    ]
+    assert sorted(failing) == opening["disaster"]["victims"]
     assert "nowhere to put" in opening["demand"]
 
 

@@ -5,6 +5,7 @@ import type { Caption } from "../../views/stage/model/scene.ts";
 import { t } from "../../words.js";
 import type { LabSession } from "../../workspace/lab/session.ts";
 import type { Attempt } from "../task/attempt.ts";
+import type { Bench } from "./bench.ts";
 import type { Pieces } from "./pieces.ts";
 import type { Show } from "./show.ts";
 import type { LevelData, Report } from "./types.ts";
@@ -43,20 +44,27 @@ export const describeVerdict = ({ outcome, headline, detail }: Report): Caption 
 
 /** The goal stays, but it never hides trouble in the lab. */
 export function describePreparation(
-  { goal, day }: LevelData,
+  { goal, day, budget }: LevelData,
   session: LabSession,
   { unappliedFile: name }: Attempt,
   pieces: Pieces,
   latest: Report | null,
+  { run, ghost, isWaiting }: Bench,
 ): Caption {
   const { store } = session.lab;
   const live = captionOf(store);
-  if (!store.isProtected && (live.level === "warn" || live.level === "bad"))
+  if (!store.isProtected && !store.isPast && (live.level === "warn" || live.level === "bad"))
     return caption(live.level, goal, live.happened);
   if (session.panel === "hints") return caption("", goal);
   if (name) return caption("", goal, t("Your edits to {name} don’t count until you apply them.", { name }));
   if (latest?.outcome === "disallowed") return caption("warn", goal, latest.detail);
   if (day && !pieces.pending && pieces.reading.drift.length) return caption("warn", goal, describeDrift(pieces));
+  if (isWaiting) return caption("", ghost ? t("Running it again…") : goal);
+  if (run?.trial.is_survived)
+    return budget && (run.cost ?? 0) > budget.limit
+      ? caption("warn", t("It survives this run, but it’s over budget."), t("What could you do without?"))
+      : caption("ok", t("It survives this run."), run.detail || t("Does it pass the full test?"));
+  if (run && (ghost || latest?.moment)) return caption("bad", run.detail);
   if (pieces.isBlamed || pieces.suspect) return caption("", goal, latest?.detail);
   if (pieces.open) return caption("", goal);
   return caption("", goal, day && latest?.disaster ? t("There’s a new piece below.") : latest?.demand);

@@ -1,4 +1,4 @@
-// A few lines of the learner's file, with the ones that matter lit.
+// A few lines of the learner's file.
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -9,15 +9,13 @@ import type { Line } from "./types.ts";
 interface Props {
   file: string;
   lines: Line[];
-  /** The first line that's lit. */
-  from?: number;
   /** The line to keep in view. */
   focus?: number;
   status: string;
   onEdit?(): void;
 }
 
-export function Excerpt({ file, lines, from = 0, focus, status, onEdit }: Props): VNode {
+export function Excerpt({ file, lines, focus, status, onEdit }: Props): VNode {
   const code = useRef<HTMLPreElement>(null);
   // Opening a piece changes nothing, so only a later status is news.
   const first = useRef<string | undefined>(status);
@@ -45,7 +43,7 @@ export function Excerpt({ file, lines, from = 0, focus, status, onEdit }: Props)
       </figcaption>
       <pre ref={code} tabIndex={0} role="group" aria-label={file} data-yaml translate={false}>
         {lines.map(([number, text]) => (
-          <span key={number} data-lit={number >= from || undefined} data-focus={number === focus || undefined}>
+          <span key={number} data-focus={number === focus || undefined}>
             {isScattered ? text.trim() : text.slice(indent)}
             {"\n"}
           </span>

@@ -18,9 +18,6 @@ export const BESIDE_CARD: Layer[] = [
   "zones",
 ];
 
-/** A phone's receipt only leaves room for the street. */
-export const ABOVE_RECEIPT: Layer[] = ["customers", "ingress", "services", "caption"];
-
 /** The week has one control plane node, and after the weekend it's no longer about eviction's timers. */
 export function listLayers({ day, pieces }: LevelData): Layer[] {
   // On a phone, the control plane would leave no room to draw the shop.

@@ -1,6 +1,7 @@
 // A level is the free lab's loop: watch the disaster, see why, change the design, and break it again.
-// A day of the week adds a morning before it, and carries the design over after it.
+// A day of the week adds a morning before it, redraws the disaster for each change, and carries the design over after it.
 
+import { effect, untracked } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { sleep } from "../../core/clock.ts";
 import { flush } from "../../core/draw.ts";
@@ -22,8 +23,9 @@ import { report as showProblem } from "../../workspace/tools.tsx";
 import type { Attempt } from "../task/attempt.ts";
 import type { Task } from "../task/types.ts";
 import { BudgetMeter, Guess, MainButton, Stamps, type Step } from "./bars.tsx";
+import { Bench } from "./bench.ts";
 import { caption, describeOpening, describePreparation, describeProgress, describeVerdict } from "./captions.ts";
-import { ABOVE_RECEIPT, BESIDE_CARD, listLayers } from "./layers.ts";
+import { BESIDE_CARD, listLayers } from "./layers.ts";
 import styles from "./level.module.css";
 import { Morning } from "./morning.tsx";
 import { PieceCard } from "./piece-card.tsx";
@@ -31,8 +33,9 @@ import { wordsFor } from "./piece-words.ts";
 import { appOf, Pieces } from "./pieces.ts";
 import { Receipt } from "./receipt.tsx";
 import { type Part, Show } from "./show.ts";
+import { Strip } from "./strip.tsx";
 import { Tray } from "./tray.tsx";
-import type { LevelData, Preview, Report, Win } from "./types.ts";
+import type { FirstPart, LevelData, Report, TrialResult } from "./types.ts";
 
 type Picture = Narrator["picture"];
 
@@ -45,12 +48,13 @@ const options = new URLSearchParams(location.search);
 export class Level implements Narrator {
   readonly loop: Loop;
   readonly pieces: Pieces;
+  readonly #bench: Bench;
   /** The rules take the picture's place, so that they can be read beside the terminal. */
   @tracked accessor showsRules = false;
   /** The cluster can't be changed before its disaster has played. */
   @tracked accessor #phase: "morning" | "opening" | "building";
   @tracked accessor #show: Show | null = null;
-  @tracked accessor #win: Win | null;
+  @tracked accessor #win: Report | null;
   /** The last result. Its numbers help with the next try. */
   @tracked accessor #latest: Report | null = null;
   /** The app that the learner expects to break, or "" for none. */
@@ -73,21 +77,21 @@ export class Level implements Narrator {
     this.loop.rematch = this;
     this.pieces = new Pieces(task.file ? data.pieces : [], task.file, session, attempt);
     this.#win = data.day?.receipt ?? null;
+    this.#bench = new Bench(url, this.pieces, () => this.#showRun());
     this.#phase = this.#hasCommands || this.#win ? "building" : data.day && !unplugged ? "morning" : "opening";
     // Someone who comes back to their work has seen the disaster, but their tries are still compared with it.
     this.#openingRequest = this.#fetchOpening(unplugged && data.day ? `${data.day.name}/${unplugged}` : "");
     if (this.#phase === "opening") this.#open();
+    // A typed command shows the live cluster, for as long as its tool is open.
+    effect(() => void ((session.lab.store.isPast || !session.panel) && this.#showRun()));
   }
 
   get picture(): Picture {
     const picture = this.#show ? this.#playing(this.#show) : this.#standing();
-    const layers =
-      this.#win && !this.#show && phone.matches ? ABOVE_RECEIPT : this.card() ? BESIDE_CARD : listLayers(this.data);
-    // A phone only has room for two zones where they decide the outcome.
-    const piece = this.pieces.open?.name ?? this.#todaysPiece;
-    const decides = this.#show ? this.#show.played.is_zone : piece === "spread";
-    const hasSpread = Boolean(this.data.day) && this.data.pieces.some(({ name }) => name === "spread");
-    const namesZones = decides || (hasSpread && !phone.matches);
+    const layers = this.card() ? BESIDE_CARD : listLayers(this.data);
+    // Zones take room from the floors, so they're only drawn where they decide the outcome.
+    const trial = this.#show?.played ?? this.#bench.run?.trial;
+    const namesZones = trial?.strikes === "zone" || (this.pieces.open?.name ?? this.#todaysPiece) === "spread";
     return { ...picture, setup: { layers, namesZones } };
   }
 
@@ -105,7 +109,7 @@ export class Level implements Narrator {
           file={task.file}
           opening={this.#opening}
           onReplay={() => (this.#win = null)}
-          {...this.#win}
+          report={this.#win}
         />
       );
     const about = data.day && pieces.open?.name === this.#todaysPiece ? data.day.piece : "";
@@ -114,6 +118,13 @@ export class Level implements Narrator {
         <PieceCard pieces={pieces} about={about} onEdit={() => this.session.tools.edit("File", task.file)} />
       )
     );
+  }
+
+  /** What stands below the picture, if anything. */
+  strip(): ComponentChildren {
+    if (!this.#isOnBench || this.#win) return null;
+    const { store } = this.session.lab;
+    return <Strip bench={this.#bench} store={store} budget={this.data.budget} chosen={this.pieces.chosen} />;
   }
 
   bar(): ComponentChildren {
@@ -129,6 +140,7 @@ export class Level implements Narrator {
         id="controls"
         class={styles.bar}
         aria-label={t("Controls")}
+        data-card={(isBuilding && pieces.open && !session.panel) || undefined}
         data-building={(isBuilding && !this.#win) || undefined}
       >
         {victims && this.#guess !== null ? (
@@ -137,9 +149,9 @@ export class Level implements Narrator {
           show && <Stamps show={show} />
         )}
         {isBuilding && pieces.all.length > 0 && (
-          <Tray key={session.panel} pieces={pieces} today={this.#todaysPiece} onOpen={() => this.#makeRoom()} />
+          <Tray pieces={pieces} today={this.#todaysPiece} onOpen={() => this.#makeRoom()} />
         )}
-        {budget && ((isBuilding && !this.#win) || show?.verdict?.outcome === "over-budget") && (
+        {budget && ((isBuilding && !this.#win && !this.#bench.disaster) || show?.verdict?.outcome === "over-budget") && (
           <BudgetMeter budget={budget} cost={cost} />
         )}
         <div class={styles.tools}>
@@ -156,6 +168,16 @@ export class Level implements Narrator {
         {step && <MainButton {...step} />}
       </section>
     );
+  }
+
+  get #isOnBench(): boolean {
+    return this.#phase === "building" && !this.#show && !this.loop.why;
+  }
+
+  /** A won day shows its run's end, which is the shop as it won. */
+  #showRun(): void {
+    const moment = this.#win ? this.#bench.run?.moments.at(-1) : this.#bench.moment;
+    if (moment && this.#isOnBench) untracked(() => this.session.lab.store.past.show(moment));
   }
 
   get #hasCommands(): boolean {
@@ -184,7 +206,8 @@ export class Level implements Narrator {
     const isLucky = verdict.outcome === "survived" && verdict.disaster!.victims.length > 0;
     return {
       caption: text,
-      captionActions: () => this.#offerWhy(show, verdict),
+      captionActions: () =>
+        this.#offerWhy(show.played, { moment: verdict.moment }, this.#stepAfter(verdict) as CaptionAction),
       controls: null,
       ...(isLucky && { select: unplug }),
     };
@@ -198,20 +221,23 @@ export class Level implements Narrator {
       return {
         ...still,
         caption: caption("", `${day!.title}: ${day!.subject}.`, this.task.origin),
-        select: this.#picker(Object.keys(day!.apps), (app) => this.#open(app)),
+        ...(!day!.is_release && { select: this.#picker(Object.keys(day!.apps), (app) => this.#open(app)) }),
       };
     if (this.#phase === "opening") return { ...still, caption: caption("", data.goal) };
     if (this.#win)
-      return { ...still, caption: caption("ok", this.#win.report.headline, day ? "" : this.#win.report.detail) };
+      return { ...still, caption: caption("ok", this.#win.headline, day ? "" : this.#win.detail) };
     const hint = {
       label: t("Hint"),
       isBusy: attempt.pending.includes("hint"),
       onClick: async () => (attempt.state.hints.length || (await attempt.act("hint"))) && session.showTab("hints"),
     };
+    const { run } = this.#bench;
+    const why = run && !phone.matches ? this.#offerWhy(run.trial, { shop: run.shop }) : [];
     return {
       hidesFaults: true,
-      caption: describePreparation(data, session, attempt, pieces, this.#latest),
-      captionActions: () => (hasHints(attempt, session) ? [hint] : []),
+      ...(session.lab.store.isPast && { controls: null }),
+      caption: describePreparation(data, session, attempt, pieces, this.#latest, this.#bench),
+      captionActions: () => [...why, ...(hasHints(attempt, session) ? [hint] : [])],
       ...(pieces.open && { select: this.#picker(pieces.apps, (app) => pieces.choose([app])) }),
     };
   }
@@ -237,14 +263,20 @@ export class Level implements Narrator {
             isBusy: show.trial.isOver,
             onClick: () => show.trial.seek(show.trial.lastIndex),
           };
-    if (this.#phase === "morning") return null;
+    if (this.#phase === "morning")
+      return this.data.day!.is_release ? { label: t("Release it"), onClick: () => this.#open() } : null;
     if (this.#phase === "opening") return { label: t("Here it comes…"), isQuiet: true, isBusy: true };
     if (this.#win) return stepAfterWin(this.data);
     const isBusy = loop.awaited === "try";
-    const ready = this.attempt.unappliedFile === this.task.file ? t("Apply, and break it again") : t("Break it again");
+    const { disaster, run, isWaiting } = this.#bench;
+    const isUnapplied = this.attempt.unappliedFile === this.task.file;
+    const [test, applyAndTest] = disaster
+      ? [t("Run the full test"), t("Apply, and test")]
+      : [t("Break it again"), t("Apply, and break it again")];
+    const ready = isUnapplied ? applyAndTest : test;
     return {
       label: isBusy ? describePlace(loop.place > 1 ? loop.place : 0) || t("Testing…") : ready,
-      isQuiet: !this.#hasCommands && !this.attempt.unappliedFile,
+      isQuiet: !isUnapplied && (run || isWaiting ? !run?.trial.is_survived : !this.#hasCommands),
       isBusy,
       onClick: () => this.#try(),
     };
@@ -261,16 +293,17 @@ export class Level implements Narrator {
     return { label: disaster ? t("Try to prevent it") : t("Try again"), onClick: () => this.#prepare(report) };
   }
 
-  #offerWhy({ played }: Show, report: Report): CaptionAction[] {
+  /** `source` tells the server which shop the trial ran on. */
+  #offerWhy(played: TrialResult, source: object, offer?: CaptionAction): CaptionAction[] {
     const { loop } = this;
     if (this.session.lab.store.isProtected || played.is_survived) return [];
     const explain = async (turn: Turn) => {
-      const body = { do: "why", moment: report.moment, failure: played.id };
+      const body = { do: "why", ...source, failure: played.id };
       const { steps } = await loop.ask<{ steps: WhyStep[] }>(turn, this.url, body);
-      if (this.#show?.verdict !== report) return;
+      if ((this.#show?.played ?? this.#bench.run?.trial) !== played) return;
       if (!steps.length) return say(t("There are no steps to replay for this."));
       const withoutEvidence = steps.map((step) => ({ ...step, evidence: undefined }));
-      new Why(loop, withoutEvidence, this.#stepAfter(report) as CaptionAction).start();
+      new Why(loop, withoutEvidence, offer).start();
     };
     return [{ label: t("Why?"), isBusy: loop.awaited === "why", onClick: () => loop.wait("why", explain) }];
   }
@@ -278,16 +311,28 @@ export class Level implements Narrator {
   #fetchOpening(failure: string): Promise<Report> {
     const request = sendAndWait<Report>(this.url, { do: "opening", failure });
     // Whoever waits for the opening reports its failure.
-    request.then((report) => (this.#latest = this.#opening = report)).catch(() => {});
+    request
+      .then((report) => {
+        this.#latest = this.#opening = report;
+        this.#holdToday();
+      })
+      .catch(() => {});
     return request;
+  }
+
+  #holdToday(): void {
+    if (!this.data.day || !this.pieces.all.length || !this.#opening) return;
+    const { failure, kind, app } = this.#opening.disaster!;
+    this.#bench.disaster = { failure, kind, app };
   }
 
   #open(guess: string | null = null, request = this.#openingRequest): void {
     [this.#phase, this.#guess] = ["opening", guess];
-    if (guess !== null) {
+    // The page's first draw may be still to come.
+    queueMicrotask(() => {
       flush();
-      document.querySelector<HTMLElement>("#controls [data-main]")?.focus();
-    }
+      if (this.data.day) document.querySelector<HTMLElement>("#controls [data-main]")?.focus();
+    });
     this.loop.wait("opening", async (turn) => {
       turn.stepAside();
       try {
@@ -306,7 +351,7 @@ export class Level implements Narrator {
       if (attempt.unappliedFile === this.task.file) await this.pieces.applyFile(turn);
       const opening = await this.#openingRequest.catch(() => (this.#openingRequest = this.#fetchOpening("")));
       const move = { do: "try", id: String(Math.random()), disaster: opening.disaster };
-      const first = await loop.ask<Preview | Report>(turn, url, { ...move, part: 0 });
+      const first = await loop.ask<FirstPart | Report>(turn, url, { ...move, part: 0 });
       if (!turn.isLatest) return say(t("You did something else during the test. When you’re ready, break it again."));
       const show = this.#play(first);
       if (show) this.#follow(show, (part) => sendAndWait<Part>(url, { ...move, part }));
@@ -318,19 +363,23 @@ export class Level implements Narrator {
     try {
       const report = await show.follow(fetchPart);
       this.#latest = report ?? this.#latest;
+      const { id: failure, kind, app } = show.played;
+      // The trial that lost is the one to work on, even if it's an earlier day's.
+      if (report?.outcome === "lost" && this.#bench.disaster) this.#bench.disaster = { failure, kind, app };
       if (report?.outcome !== "won") return;
+      this.#holdToday();
       const { shop } = report;
       await Promise.all([sleep(WIN_MS), shop && tools.files.rewrite(this.task.file, () => shop).catch(showProblem)]);
       document.querySelector(".week-strip [aria-current]")?.setAttribute("data-won", "");
       this.pieces.show(null);
-      this.#win = { report, stamps: show.stamps };
+      this.#win = report;
     } catch (problem) {
       showProblem(problem);
     }
     if (this.#show === show) actions.look(null);
   }
 
-  #play(first: Report | Preview): Show | null {
+  #play(first: Report | FirstPart): Show | null {
     if (!first.recording) {
       this.#latest = first as Report;
       say(this.#latest.headline);

@@ -76,6 +76,7 @@ function Stage({ narrator }: { narrator: Level }): VNode {
   ) : (
     <div class={styles.floor} {...dropProps(narrator)}>
       <div>{areas.picture.content}</div>
+      {narrator.strip()}
       {narrator.card()}
     </div>
   );

@@ -21,8 +21,8 @@ export function Morning({ day, file, onGuess }: { day: Day; file: string; onGues
           status={t("The owner’s change")}
         />
       )}
-      <div role="group" aria-labelledby="guess">
-        <h2 id="guess">{t("What will break?")}</h2>
+      <div role="group" aria-labelledby="guess" hidden={day.is_release}>
+        <h2 id="guess" data-announce>{t("What will break?")}</h2>
         {Object.entries(day.apps).map(([app, purpose]) => (
           <button key={app} type="button" onClick={() => onGuess(app)}>
             {app} <small>{purpose}</small>

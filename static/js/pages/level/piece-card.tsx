@@ -12,8 +12,6 @@ import type { Dial, Pieces } from "./pieces.ts";
 import { PieceIcon } from "./tray.tsx";
 import type { DialValue, Line, PieceName } from "./types.ts";
 
-/** The lines above a piece show where in the file it is. */
-const CONTEXT_LINES = 2;
 /** These cost nothing, and every app should have them. With the others, choosing the app is the point. */
 const FOR_EVERY_APP: PieceName[] = ["spread", "budget"];
 
@@ -30,21 +28,19 @@ export function PieceCard({ pieces, about, onEdit }: { pieces: Pieces; about: st
         <h2 id="piece-name">{wordsFor(name).name}</h2>
         <IconButton icon="close" label={t("Close")} onClick={() => pieces.show(null)} />
       </header>
+      <p class={styles.about} data-announce data-dial={dials.length > 0 || undefined}>
+        {about} {!dials.length && <b>{t("Which app needs it?")}</b>}
+      </p>
       <Apps pieces={pieces} />
       {dials.length > 0 && <Stops pieces={pieces} dials={dials} />}
-      {dials[0]?.lines ? (
+      {dials[0]?.lines && (
         <Excerpt
           file={pieces.file}
-          lines={listLines(pieces.reading.text, dials[0].lines)}
-          from={dials[0].lines[0]}
+          lines={listLines(pieces.reading.text, dials[0])}
           focus={dials[0].dial_line}
           status={describeStatus(pieces, dials)}
           onEdit={onEdit}
         />
-      ) : (
-        <p class={styles.about} data-announce>
-          {about} {!dials.length && <b>{t("Which app needs it?")}</b>}
-        </p>
       )}
       {pieces.error && (
         <p class={styles.error} data-announce>
@@ -86,8 +82,9 @@ function Apps({ pieces }: { pieces: Pieces }): VNode {
 
 function Stops({ pieces, dials }: { pieces: Pieces; dials: Dial[] }): VNode {
   const { name, stops } = pieces.open!;
-  const [{ value }] = dials;
-  const isShared = dials.every((each) => each.value === value);
+  const isTurning = pieces.pending > 0 && pieces.stops.includes(pieces.turnedTo);
+  const value = isTurning ? pieces.turnedTo : dials[0].value;
+  const isShared = isTurning || dials.every((each) => each.value === value);
   // The file may have a value between the stops.
   const values: DialValue[] = [...new Set([...stops, ...(value === null ? [] : [value])])];
   if (values.every((each) => typeof each === "number")) values.sort((a, b) => Number(a) - Number(b));
@@ -124,8 +121,10 @@ function describeStatus(pieces: Pieces, dials: Dial[]): string {
     : t("Applied");
 }
 
-function listLines(text: string, lines: [number, number]): Line[] {
+/** Return the line that names a piece, and the one that its dial sets. */
+function listLines(text: string, { lines, dial_line }: Dial): Line[] {
   const all = text.split(/\r?\n/).map((line, index): Line => [index + 1, line]);
-  const isObject = all[lines[0] - 1][1].startsWith("apiVersion");
-  return all.slice(Math.max(0, lines[0] - 1 - (isObject ? 0 : CONTEXT_LINES)), lines[1]);
+  const own = all.slice(lines![0] - 1, lines![1]);
+  const name = own.find(([, line]) => line.startsWith("kind:")) ?? own[0];
+  return own.flatMap(([number, line]): Line[] => (number === name[0] || number === dial_line ? [[number, line.trim()]] : []));
 }

@@ -1,6 +1,6 @@
 // A level's pieces. Their dials are read from the learner's file, and turning one edits that file and applies it.
 
-import { effect, untracked } from "@preact/signals";
+import { batch, effect, untracked } from "@preact/signals";
 import type { Turn } from "../../core/input-queue.ts";
 import { tracked } from "../../core/signals.ts";
 import { explain } from "../../workspace/editor/files.ts";
@@ -20,12 +20,14 @@ export interface Dial {
 /** See simulation/lab/pieces/query.py. */
 interface Reading {
   text: string;
+  /** The file with its drift, which describes the cluster. */
+  shop: string;
   apps: Record<string, Record<PieceName, Dial>>;
   drift: { object: string; field: string; file: string | number | null; cluster: string | number | null }[];
 }
 
 export class Pieces {
-  @tracked accessor reading: Reading = { text: "", apps: {}, drift: [] };
+  @tracked accessor reading: Reading = { text: "", shop: "", apps: {}, drift: [] };
   /** The piece whose card is open. */
   @tracked accessor open: Piece | null = null;
   /** The apps that the dial turns. */
@@ -36,6 +38,8 @@ export class Pieces {
   @tracked accessor suspect: PieceName | null = null;
   /** The turns that the cluster hasn't accepted yet. */
   @tracked accessor pending = 0;
+  /** Where the latest of those leaves the dial. */
+  @tracked accessor turnedTo: DialValue = null;
   @tracked accessor #fileError = "";
   @tracked accessor #applyError = "";
   /** A card that opens again is where the learner left it. */
@@ -79,6 +83,17 @@ export class Pieces {
     return this.#fileError || this.#applyError;
   }
 
+  /** The open dial's positions. Every app has replicas, and any other piece can be taken off. */
+  get stops(): DialValue[] {
+    const { open } = this;
+    return !open ? [] : open.name === "replicas" ? open.stops : [...open.stops, null];
+  }
+
+  /** Return the file as it would be with the open dial at a position. */
+  async fileWith(value: DialValue): Promise<string> {
+    return (await this.#askTurn(this.open!.name, this.chosen, value))[0].text;
+  }
+
   dial(app: string, piece: PieceName = this.open!.name): Dial | undefined {
     return this.reading.apps[app]?.[piece];
   }
@@ -107,13 +122,16 @@ export class Pieces {
 
   async turn(value: DialValue, piece: PieceName = this.open!.name, apps = this.chosen): Promise<void> {
     const { lab, tools } = this.session;
-    this.isBlamed = false;
-    this.pending += 1;
+    batch(() => {
+      this.isBlamed = false;
+      // A scale button isn't the open dial.
+      this.turnedTo = piece === this.open?.name && apps === this.chosen ? value : "";
+      this.pending += 1;
+    });
     await lab.inputs.add(async (turn) => {
       try {
         await tools.files.save();
-        const question = { ask: "turn-dial", file: this.file, piece, apps, value };
-        const [save, ...commands] = (await lab.ask<{ commands: ButtonCommand[] }>(question)).commands;
+        const [save, ...commands] = await this.#askTurn(piece, apps, value);
         await lab.order(save, turn.nextId());
         for (const command of commands) await this.#run(command, turn);
         this.#applyError = "";
@@ -130,6 +148,12 @@ export class Pieces {
     const { text } = await this.session.lab.ask<{ text: string }>({ ask: "yaml", kind: "File", key: this.file });
     await this.#run({ do: "apply", files: { [this.file]: text } }, turn);
     this.attempt.unappliedFile = "";
+  }
+
+  /** Return the command that saves the file with a dial turned, and then those that apply it. */
+  async #askTurn(piece: PieceName, apps: string[], value: DialValue) {
+    type Answer = { commands: [save: { text: string }, ...ButtonCommand[]] };
+    return (await this.session.lab.ask<Answer>({ ask: "turn-dial", file: this.file, piece, apps, value })).commands;
   }
 
   async #run(command: ButtonCommand, turn: Turn): Promise<void> {

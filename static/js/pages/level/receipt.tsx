@@ -1,22 +1,21 @@
-// What a win comes to: the requests saved, the disasters survived, the cost, and what's next.
+// What a win comes to: the requests saved, the cost, and what's next.
 
 import type { VNode } from "preact";
 import { takeStep } from "../../core/next-step.ts";
 import { Button } from "../../ui/button.tsx";
-import { listed, number, t } from "../../words.js";
+import { number, t } from "../../words.js";
 import { describeCost } from "./bars.tsx";
 import { Excerpt } from "./excerpt.tsx";
 import cards from "./level.module.css";
 import { Owner } from "../../ui/owner.tsx";
 import styles from "./receipt.module.css";
-import type { LevelData, Report, Stamp } from "./types.ts";
+import type { LevelData, Report } from "./types.ts";
 
 interface Props {
   data: LevelData;
   title: string;
   file: string;
   report: Report;
-  stamps: Stamp[];
   /** What the untouched shop did. */
   opening: Report | null;
   onReplay(): void;
@@ -27,19 +26,13 @@ export function Receipt({
   title,
   file,
   report,
-  stamps,
   opening,
   onReplay,
 }: Props): VNode {
   const { cost, excuse, saved } = report;
-  const worstOf = (result: Report | null) =>
-    Math.max(
-      0,
-      ...(result?.trials ?? [])
-        .filter(({ kind }) => kind === (day?.name ?? opening?.disaster?.kind))
-        .map(({ lost, excused }) => lost + excused),
-    );
-  const [before, after] = [report.before ?? worstOf(opening), worstOf(report)];
+  const todays = report.trials.filter(({ kind }) => kind === (day?.name ?? opening?.disaster?.kind));
+  const before = report.before ?? opening?.disaster?.worst_loss ?? 0;
+  const after = Math.max(0, ...todays.map(({ lost, excused }) => lost + excused));
   const bar = (name: string, lost: number) => (
     <div data-failed={lost > 0 || undefined}>
       <dt>{name}</dt>
@@ -63,15 +56,8 @@ export function Receipt({
           {excuse && <small>{excuse}</small>}
         </div>
       )}
-      <div data-announce>
-        <ul aria-label={t("Survived")} data-spoken={`${t("Survived")}: ${listed(stamps.map(({ name }) => name))}`}>
-          {stamps.map(({ id, name }) => (
-            <li key={id}>{name}</li>
-          ))}
-        </ul>
-      </div>
       {budget && cost !== null && (
-        <p>
+        <p data-announce>
           <b>{describeCost(cost, budget)}</b>
           {cost > budget.best
             ? t("Best known: {cost}", { cost: describeCost(budget.best, budget) })
@@ -81,7 +67,7 @@ export function Receipt({
         </p>
       )}
       {saved && saved.length > 0 && <Excerpt file={file} lines={saved} status={t("Saved from the cluster")} />}
-      {day && <p class={styles.takeaway}>{day.takeaway}</p>}
+      {day && <p class={styles.takeaway} data-announce>{day.takeaway}</p>}
       <footer>
         {day?.tomorrow && <b>{t("Tomorrow: {subject}", day.tomorrow)}</b>}
         {day?.night && (

@@ -6,7 +6,7 @@ import { prefersReducedMotion } from "../../core/reduced-motion.ts";
 import { tracked } from "../../core/signals.ts";
 import type { LabSession } from "../../workspace/lab/session.ts";
 import { type RecordedTrial, Trial } from "../../workspace/why/trial.ts";
-import type { Preview, Report, Stamp, TrialResult } from "./types.ts";
+import type { FirstPart, Report, Stamp, TrialResult } from "./types.ts";
 
 const STAMP_MS = 500;
 
@@ -23,7 +23,7 @@ export class Show {
 
   constructor(
     private readonly session: LabSession,
-    first: Report | Preview,
+    first: Report | FirstPart,
     private readonly onLeave: () => void,
   ) {
     if ("stamps" in first) this.#stamps = first.stamps;
@@ -67,9 +67,11 @@ export class Show {
     return null;
   }
 
-  #play(recorded: Report | Preview): void {
+  #play(recorded: Report | FirstPart): void {
     this.played = recorded.trials.find((each) => each.is_played)!;
-    this.trial = new Trial(this.session, recorded as RecordedTrial, this.played);
+    // A day's first dead worker is the learner's first look at rescheduling.
+    const showsRepair = "disaster" in recorded && recorded.beats?.length === 1 && this.played.strikes === "node";
+    this.trial = new Trial(this.session, recorded as RecordedTrial, this.played, showsRepair);
     this.trial.play(() => {
       this.#hasLeft = true;
       this.onLeave();

@@ -1,7 +1,6 @@
 // The pieces that a learner has. Each one can be tapped, or dragged onto an app.
 
 import type { VNode } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
 import { Cube, Icon, Stroke } from "../../views/stage/icons.tsx";
 import { t } from "../../words.js";
 import { wordsFor } from "./piece-words.ts";
@@ -28,22 +27,14 @@ export function PieceIcon({ name }: { name: PieceName }): VNode {
 }
 
 export function Tray({ pieces, today, onOpen }: { pieces: Pieces; today?: PieceName; onOpen(): void }): VNode {
-  const current = pieces.open?.name ?? pieces.suspect ?? today;
-  const tray = useRef<HTMLDivElement>(null);
-  // A phone's tray scrolls.
-  useLayoutEffect(
-    () => tray.current!.querySelector("[data-current]")?.scrollIntoView({ block: "nearest", inline: "center" }),
-    [current],
-  );
   return (
-    <div ref={tray} id="tray" class={styles.tray} role="group" aria-label={t("Pieces")}>
+    <div id="tray" class={styles.tray} role="group" aria-label={t("Pieces")}>
       {pieces.all.map(({ name }) => (
         <button
           key={name}
           type="button"
           draggable
           aria-expanded={pieces.open?.name === name}
-          data-current={name === current || undefined}
           data-blamed={name === pieces.suspect || undefined}
           data-new={name === today || undefined}
           onDragStart={(event) => event.dataTransfer!.setData(DRAGGED_PIECE, name)}

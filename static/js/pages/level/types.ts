@@ -33,12 +33,14 @@ export interface Day {
   takeaway: string;
   /** The name that the learner gave their shop, or "". */
   shop: string;
+  /** A release names the app that it replaces, so there's nothing to guess. */
+  is_release: boolean;
   /** What each app is for. */
   apps: Record<string, string>;
   /** What the owner wrote into the learner's file. */
   changes: Line[];
   /** The latest win of this attempt. */
-  receipt: Win | null;
+  receipt: Report | null;
   /** The alert that comes before tomorrow, until the learner has taken it. */
   night: NextStep | null;
   tomorrow: { name: string; title: string; subject: string } | null;
@@ -63,7 +65,10 @@ export interface TrialResult extends Losses {
   name: string;
   /** The failed requests that no design could have saved. `lost` leaves them out. */
   excused: number;
-  is_zone: boolean;
+  /** The kind of failure, such as "node" or "zone". A day's `kind` is its name. */
+  strikes: string;
+  /** The key of the app that it hurts most. */
+  app: string;
   is_survived: boolean;
   is_played: boolean;
 }
@@ -75,18 +80,27 @@ export interface Stamp {
   isSurvived?: boolean;
 }
 
-export interface Win {
-  report: Report;
-  stamps: Stamp[];
+/** Chooses a trial: one in the group `kind` that hits `app`, preferably `failure`. */
+export interface Disaster {
+  failure: string;
+  kind: string;
+  app: string;
+}
+
+/** One trial of a shop. It has none if an app doesn't start. */
+export interface Preview extends Partial<RecordedTrial> {
+  trials: TrialResult[];
+  detail: string;
+  cost: number | null;
 }
 
 /** The first part of a try. */
-export interface Preview extends RecordedTrial {
+export interface FirstPart extends RecordedTrial {
   trials: TrialResult[];
   stamps: Stamp[];
 }
 
-/** It has no recording if an app was down before any failure, or if its trial was the preview. */
+/** It has no recording if an app was down before any failure, or if its trial was the first part. */
 export interface Report extends Partial<RecordedTrial> {
   /** Only an opening can be "survived". */
   outcome: "won" | "lost" | "over-budget" | "disallowed" | "survived";
@@ -96,7 +110,7 @@ export interface Report extends Partial<RecordedTrial> {
   demand?: string;
   trials: TrialResult[];
   /** The rest of the opening's and a try's fields differ. */
-  disaster?: { kind: string; victims: string[] };
+  disaster?: Disaster & { victims: string[]; worst_loss: number };
   moment?: [number, number];
   cost: number | null;
   /** The requests that no design could have saved, and why. */

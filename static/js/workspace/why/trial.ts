@@ -55,16 +55,19 @@ export class Trial extends FrameCursor {
     private readonly session: LabSession,
     { recording: { frames, commands }, decisive_ms, setup, beats = [] }: RecordedTrial,
     losses?: Losses & { is_survived: boolean },
+    showsRepair = false,
   ) {
     super();
     const [[start]] = frames;
     const moves = listMoves(setup);
     // A survived script plays to its end, where Kubernetes has finished the repairs.
-    const end = beats.length && losses?.is_survived ? Infinity : start + decisive_ms;
+    const end = showsRepair || (beats.length && losses?.is_survived) ? Infinity : start + decisive_ms;
     const shown = foldFrames(frames.filter(([at], index) => index < 2 || at <= end));
     const lastBy = (time: number) => shown.findLastIndex(({ at }) => at <= time);
     const held = [0, ...commands.map(([at]) => lastBy(at) + 1)];
     const rests = beats.length ? [...beats.slice(1).map(([at]) => lastBy(at)), lastBy(start + decisive_ms)] : [];
+    const moved = shown.flatMap((each, index) => (index && placesOf(each) !== placesOf(shown[index - 1]) ? index : []));
+    if (showsRepair) rests.push(...moved.slice(0, 1));
     const hurt = shown.findIndex(({ at }) => at >= start + (losses?.failing[0]?.[0] ?? Infinity));
     const holdMs = Math.min(HOLD_MS, HOLDS_MS_MAX / new Set(held).size);
     const passingMs = Math.min(FRAME_MS, (PASSING_MS_MAX * Math.sqrt(beats.length + 1)) / shown.length);
@@ -73,7 +76,7 @@ export class Trial extends FrameCursor {
         ? REST_MS
         : held.includes(index)
           ? holdMs
-          : hurt >= 0 && hurt <= index && index < hurt + SLOW_FRAMES
+          : (hurt >= 0 && hurt <= index && index < hurt + SLOW_FRAMES) || (showsRepair && moved.includes(index))
             ? SLOW_MS
             : passingMs;
     this.durations = [
