@@ -15,7 +15,7 @@ FIRST_TEMPLATES = (
     "code.html", "course.html", "courses/due_work.html", "courses/lost_link_offer.html",
     "courses/signed_out.html", "drawings/*.svg", "lab.html", "landing.html", "navigation.html",
     "next_step.html", "only.html", "practice/job_card.html", "practice/running.html",
-    "practice/week_strip.html", "stop.html", "suggestion.html", "trying.html",
+    "practice/shop_day.html", "practice/week_strip.html", "stop.html", "suggestion.html", "trying.html",
     "workspace.html",
 )  # fmt: skip
 """The home page and a lab's page. Django compiles an included template only when a page first draws it."""

@@ -1,4 +1,4 @@
-"""The frame that the week starts with, which the home page shows without opening a lab."""
+"""The frame that the week starts with, which the home page shows until a click opens its lab."""
 
 from functools import cache
 from typing import NamedTuple
@@ -28,6 +28,9 @@ class FirstFrame(NamedTuple):
     """The frame as JSON."""
     weak_spot: str
     """The worker whose loss stops payments."""
+    snapshot: Snapshot
+    """The lab that the frame shows."""
+    at: int
 
 
 @require_safe
@@ -50,7 +53,8 @@ def take_frame(lab: Lab) -> Json:
 def _build_frame() -> FirstFrame:
     task = registry.build_task(registry.all_days()[0])
     genesis = Genesis(DEFAULT_SEED, task.definition.lab.scenario, task.scenario, CREATED_AT)
-    frame = take_frame(prepare_lab(task, Snapshot.take_uncompressed(Lab.create(genesis))))
+    lab = prepare_lab(task, Snapshot.take_uncompressed(Lab.create(genesis)))
+    snapshot, frame = Snapshot.take(lab), take_frame(lab)
     pods = frame["tables"]["pod"].values()
     weak_spot = next(each["node"] for each in pods if each["app"] == WEAKEST_APP)
-    return FirstFrame(msgspec.json.encode(frame), weak_spot)
+    return FirstFrame(msgspec.json.encode(frame), weak_spot, snapshot, lab.now)

@@ -1,4 +1,4 @@
-"""The night after a day or a job, which is an alert in the learner's own shop."""
+"""The night after a day or a job, in the learner's own shop: an alert, or the control plane's vote."""
 
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
@@ -17,6 +17,18 @@ from clusterlab.practice.actions import Refusal
 from clusterlab.practice.views import refusal_page
 from clusterlab.series import progress
 from clusterlab.series.catalog import WEEK, Step, find_step
+
+VOTE_DAY = "sunday"
+"""On this day's night, the owner unplugs the control plane."""
+
+
+def offer_vote(step: Step) -> NextStep | None:
+    """Return the vote, if it follows this day. Only the day's receipt offers it, so nobody has to finish it."""
+    if step.name != VOTE_DAY:
+        return None
+    title, url = step.series.name_night(step), reverse("week-vote")
+    label = gettext("On to Sunday night")
+    return NextStep(kind=DAY, title=title, sentence="", label=label, href=url, start=url)
 
 
 def offer_night(person: Person | None, step: Step) -> NextStep | None:

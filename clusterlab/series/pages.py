@@ -1,10 +1,10 @@
-"""The pages around the days: the week, and the learner's shop as a picture, a file and a free lab."""
+"""The pages around the days: the week, Sunday night, and the learner's shop as a picture, a file and a lab."""
 
 import hashlib
 
 from django.conf import settings
 from django.db import transaction
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import get_language, gettext
 from django.views.decorators.cache import never_cache
@@ -12,22 +12,25 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
-from clusterlab.accounts.rate_limits import REFUSAL_FLAGS, admit_lab
-from clusterlab.content.lessons.registry import all_lessons, course_lessons
-from clusterlab.content.tasks.shop_file import SHOP_FILE, merge_manifests, with_shop
-from clusterlab.content.week import registry, shops
+from clusterlab.accounts.rate_limits import REFUSAL_FLAGS, TOO_MANY, admit_lab
+from clusterlab.content.tasks.shop_file import SHOP_FILE, with_shop
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE, Job
 from clusterlab.labs import results
-from clusterlab.labs.first_frame import take_frame
+from clusterlab.labs.first_frame import load_frame, take_frame
+from clusterlab.labs.threads import serialize_writes
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.runtime.labs import forks, lifecycle
-from clusterlab.series import next_steps, progress, salvage
+from clusterlab.runtime.models import Link
+from clusterlab.series import next_steps, nights, progress, salvage
 from clusterlab.series.catalog import WEEK, Step, find_step
+from clusterlab.series.own_lines import mark_own_lines
 from simulation.kernel.records import Json
 from simulation.lab.genesis import ENGINE
 from simulation.lab.lab import Lab
 from simulation.scenarios.runner import Snapshot
+
+NGINX_CLASS = "ingressClassName: nginx"
 
 
 @never_cache
@@ -58,27 +61,59 @@ def _show_shop(
     request: HttpRequest, won: progress.Shop, status: int = 200, **more: bool
 ) -> HttpResponse:
     person = visitors.get_person(request)
+    place = next_steps.Place(person, WEEK)
     context = {
-        "week": next_steps.describe_week(next_steps.Place(person, WEEK)),
+        "week": next_steps.describe_week(place),
         "step": choose_next_step(person, get_language()),
-        "first_lesson": next(iter(course_lessons())),
-        "lessons": [
-            {"name": each.lesson, "title": all_lessons()[each.lesson].words[get_language()].title}
-            for each in registry.all_days()
-            if each.lesson in all_lessons()
-        ],
-        "lines": _mark_own_lines(*won),
+        "lines": mark_own_lines(won, place.won),
     }
     return render(request, "practice/week_shop.html", context | more, status=status)
 
 
-def _mark_own_lines(day: Step, text: str) -> list[tuple[str, bool]]:
-    """Return each line, and whether the learner wrote it rather than the owner."""
-    owners = registry.known_shop(0)
-    for each in registry.all_days()[: day.number]:
-        owners = merge_manifests(owners, each.changes) if each.changes else owners
-    own = {number for number, _ in shops.list_new_lines(owners, text)}
-    return [(line, number in own) for number, line in enumerate(text.splitlines(), 1)]
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def vote(request: HttpRequest) -> HttpResponse:
+    """Show the night on which the owner unplugs the control plane. It stores nothing, so each visit starts over."""
+    if request.method == "POST":
+        return redirect("week-vote")
+    place, day = next_steps.Place(visitors.get_person(request), WEEK), find_step(nights.VOTE_DAY)
+    assert day is not None
+    if not place.won:
+        return redirect("week")
+    week = next_steps.describe_week(place)
+    context = {"week": week, "title": WEEK.name_night(day), "tomorrow": week["days"][day.number]}
+    return render(request, "practice/week_vote.html", context)
+
+
+@never_cache
+@require_POST
+def lab(request: HttpRequest) -> HttpResponse:
+    """Open a lab at the frame that the visitor sees, and return its socket's address. Nobody owns it."""
+    if status := admit_lab(request, "lab", settings.LABS_PER_HOUR):
+        return results.refuse(_describe_refusal(status), status)
+    if won := progress.find_shop(visitors.get_person(request), WEEK):
+        universe = _open_lab(*won)
+        snapshot, at = Snapshot.take(universe), universe.now
+    else:
+        snapshot, at = load_frame().snapshot, load_frame().at
+    # SQLite has a single writer, and a whole class clicks in the same second.
+    with serialize_writes(), transaction.atomic():
+        link = _host(snapshot, at)
+    return JsonResponse({"address": f"/ws/lab/{link.lab_id}?k={link.secret}"})
+
+
+def _describe_refusal(status: int) -> str:
+    if status == TOO_MANY:
+        return gettext(
+            "You’ve opened too many labs in the past hour. Go back to one of them, or try again later."
+        )
+    return gettext("This server has no room for another lab right now. Try again in a few minutes.")
+
+
+def _host(snapshot: Snapshot, at: int) -> Link:
+    link = lifecycle.create_links(forks.create_from_checkpoint(*snapshot, at))
+    lifecycle.request_host(link.lab)
+    return link
 
 
 def _open_lab(day: Step, text: str) -> Lab:
@@ -90,9 +125,8 @@ def _open_free_lab(person: Person, day: Step, text: str) -> str:
     universe = _open_lab(day, text)
     snapshot = Snapshot.take(universe)
     with transaction.atomic():
-        link = lifecycle.create_links(forks.create_from_checkpoint(*snapshot, universe.now))
+        link = _host(snapshot, universe.now)
         visitors.record_owner(person, link)
-        lifecycle.request_host(link.lab)
     return f"/lab/{link.lab_id}?k={link.secret}"
 
 
@@ -109,7 +143,16 @@ def download(request: HttpRequest, name: str = "") -> HttpResponse:
     if won is None or (name and won.step != step):
         raise Http404
     headers = {"Content-Disposition": f'attachment; filename="{SHOP_FILE}"'}
-    return HttpResponse(won.text, content_type="application/yaml; charset=utf-8", headers=headers)
+    text = won.text if name else _warn_of_nginx(won.text)
+    return HttpResponse(text, content_type="application/yaml; charset=utf-8", headers=headers)
+
+
+def _warn_of_nginx(text: str) -> str:
+    """Someone who applies the file to a real cluster would have to install that controller."""
+    note = gettext(
+        "These Ingresses use ingress-nginx, which was retired in March 2026. In a real cluster, use another controller or the Gateway API."
+    )
+    return f"# {note}\n{text}" if NGINX_CLASS in text and note not in text else text
 
 
 @never_cache

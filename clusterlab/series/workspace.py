@@ -16,7 +16,7 @@ from clusterlab.practice.level_data import describe_piece
 from clusterlab.practice.models import AttemptTask
 from clusterlab.series import progress
 from clusterlab.series.catalog import WEEK, Step
-from clusterlab.series.nights import offer_night
+from clusterlab.series.nights import offer_night, offer_vote
 from clusterlab.series.receipts import describe_receipt
 from simulation.chaos.report import ROLLOUT
 from simulation.kernel.records import Json
@@ -61,7 +61,8 @@ def describe_day(step: Step, row: AttemptTask) -> Json:
             "left": len(days) - day.number,
             "receipt": describe_receipt(row),
             # The last day leads to the finished shop, which offers the night.
-            "night": tomorrow and msgspec.to_builtins(offer_night(person, step)),
+            "night": tomorrow
+            and msgspec.to_builtins(offer_night(person, step) or offer_vote(step)),
             "tomorrow": tomorrow
             and {
                 "name": tomorrow.name,

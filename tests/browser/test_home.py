@@ -1,10 +1,13 @@
 """The home page: starting and resuming a lesson, by keyboard and on another device."""
 
+import re
+
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Route, expect
 
 from clusterlab.content.week.registry import known_shop
 from tests.support.browser.browser_site import update_latest
+from tests.support.browser.listener import Listener
 from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
@@ -84,6 +87,58 @@ def check_a_chosen_lesson_opens_at_its_first_step(visitor: Visitor) -> None:
     expect(page.locator("#column")).to_have_attribute("data-at", "weak-spot/do")
 
 
+def test_a_newcomer_pops_pods_that_come_back_and_then_starts_a_clean_saturday(visit: Visit) -> None:
+    page = open_home(visit()).page
+    listener, headline, button = Listener(page), page.locator("h1"), page.locator(".primary")
+    pods = page.locator("[data-node] [data-kind=Pod]")
+
+    def list_pods() -> set[str]:
+        expect(pods).to_have_count(5)
+        return set(pods.evaluate_all("pods => pods.map((pod) => pod.dataset.key)"))
+
+    before, held = list_pods(), list[Route]()
+    page.route("**/week/lab", lambda route: held.append(route))
+    with page.expect_request("**/week/lab"):
+        pods.first.dblclick()
+    # The server hasn't responded, and the visitor is impatient.
+    button.press("Enter")
+    pods.first.click()
+    held[0].continue_()
+
+    expect(headline).to_have_text("Kubernetes replaced it.")
+    listener.hear("Kubernetes replaced it")
+    assert (len(held), len(list_pods() - before)) == (1, 1)
+
+    button.press("Enter")
+    expect(button).to_have_text("Pull the plug")
+    assert list_pods().isdisjoint(before)
+
+    button.press("Enter")
+    page.wait_for_url("**/tasks/attempts/**", wait_until="commit")
+    # Without its query, the day's page doesn't pull the plug.
+    page.goto(page.url.partition("?")[0])
+    assert list_pods() == before
+
+
+def test_on_sunday_night_a_pod_comes_back_with_one_voter_off_and_nothing_changes_with_two(
+    visit: Visit,
+) -> None:
+    visitor = visit()
+    page, shop = visitor.page, known_shop(2).replace("'", "''")
+    visitor.submit("/week/start", day="sunday")
+    update_latest(visitor.site, "practice_attempttask", f"won_shop = '{shop}'")
+    page.goto(f"{visitor.site.url}/week/vote")
+
+    for label in ("Unplug one", "Pop a pod", "Unplug one more", "Pop a pod"):
+        page.get_by_role("button", name=label, exact=True).click()
+
+    expect(page.locator("[data-card=change]")).to_contain_text("Failed")
+    expect(page.get_by_text("Customers are served")).to_be_visible()
+    page.get_by_role("button", name="Plug them back in").click()
+    page.get_by_role("button", name="Start Monday").click()
+    expect(page).to_have_title(re.compile("Monday"))
+
+
 def test_a_power_button_starts_saturday_and_a_win_puts_the_learners_shop_on_the_home_page(
     visit: Visit,
 ) -> None:
@@ -107,9 +162,12 @@ def test_a_power_button_starts_saturday_and_a_win_puts_the_learners_shop_on_the_
     open_home(visitor)
     expect(pay_pods).to_have_count(2)
     expect(page.locator(".primary")).to_have_text("Start Sunday")
-    for path in ("", "/week", "/week/shop"):
+    for path in ("", "/week", "/week/vote", "/week/shop"):
         page.goto(visitor.site.url + path)
         assert visitor.axe_violations() == []
+
+    pay_pods.first.press("Enter")
+    expect(page.locator('#home-cluster [data-name~="pod/pay"]', has_text="new")).to_be_visible()
 
     page.get_by_role("button", name="Open it in a lab").click()
     expect(page.locator('[data-node] [data-name~="pod/pay"]')).to_have_count(2)
@@ -161,7 +219,7 @@ def check_deleting_your_data_warns_first_and_resets_the_home_page(visitor: Visit
 
     page.get_by_role("button", name="Delete everything").click()
 
-    expect(page.locator(".primary")).to_have_text("Pull the plug")
+    expect(page.locator(".primary")).to_have_text("Pop a pod")
     expect(page.locator(".me")).to_have_count(0)
 
 

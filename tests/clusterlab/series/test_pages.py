@@ -9,7 +9,7 @@ from django.test import Client
 from django.utils import timezone
 from django.utils.html import strip_tags
 
-from clusterlab.accounts.models import OwnedLab
+from clusterlab.accounts.models import OwnedLab, Person
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab
 from clusterlab.content.week import registry
 from clusterlab.labs.first_frame import take_frame
@@ -17,6 +17,7 @@ from clusterlab.lessons.models import Run
 from clusterlab.practice import history
 from clusterlab.practice.models import GRADED, Attempt, AttemptTask
 from clusterlab.practice.task_labs import delete_task_labs
+from clusterlab.runtime.models import Lab
 from simulation.lab.genesis import Genesis
 from simulation.scenarios.runner import Snapshot
 from tests.support.server.candidate import Candidate, run_jobs
@@ -49,6 +50,63 @@ def finish_week(client: Client) -> None:
 def placement(frame: dict) -> list[tuple[str, str]]:
     pods = frame["tables"]["pod"].values()
     return sorted((e["app"], e["node"]) for e in pods if e["app"] in ("web", "cart", "pay"))
+
+
+def stored_frame(lab: Lab) -> dict:
+    genesis = Genesis(lab.seed, lab.scenario, lab.content, lab.born_at)
+    return take_frame(Snapshot(genesis, bytes(lab.checkpoints.get().content)).thaw())
+
+
+def nodes_by_pod(frame: dict) -> dict[str, str]:
+    return {key: each["node"] for key, each in frame["tables"]["pod"].items()}
+
+
+def test_a_newcomers_first_click_opens_a_lab_at_the_frame_and_leaves_them_unknown(client):
+    shown = client.get("/first-frame").json()
+
+    address = client.post("/week/lab").json()["address"]
+
+    lab = Lab.objects.get()
+    assert lab.id in address and lab.reached == shown["at"]
+    assert nodes_by_pod(stored_frame(lab)) == nodes_by_pod(shown)
+    assert not Person.objects.exists()
+
+
+def test_a_learners_click_opens_their_own_shop_and_changes_nothing_on_the_home_page(client):
+    win_day(client, "sunday")
+    client.post("/week/frame")
+    run_jobs("tasks")
+    shown = json.loads(gzip.decompress(client.post("/week/frame").content))
+
+    id = client.post("/week/lab").json()["address"].split("/")[3].partition("?")[0]
+
+    assert nodes_by_pod(stored_frame(Lab.objects.get(id=id))) == nodes_by_pod(shown)
+    assert not OwnedLab.objects.exists()
+    assert next_label(client) == "Start Monday"
+
+
+def test_the_live_shop_counts_toward_the_hourly_limit_of_labs(client, settings):
+    settings.LABS_PER_HOUR = 1
+    client.post("/week/lab")
+
+    response = client.post("/week/lab")
+
+    assert (response.status_code, Lab.objects.count()) == (429, 1)
+    assert "too many labs" in response.json()["error"]
+
+
+def test_only_sundays_receipt_leads_to_the_vote_which_leads_to_monday(client):
+    assert client.get("/week/vote").url == "/week"
+    nights = {}
+    for day in ("saturday", "sunday", "friday"):
+        win_day(client, day)
+        page = client.post("/week/start", {"day": day}, follow=True).context["page"]
+        nights[day] = page["level"]["day"]["night"]
+
+    assert nights["saturday"] is nights["friday"] is None
+    page = client.post(nights["sunday"]["start"], follow=True).text
+    assert 'class="primary" name="day" value="monday"' in page
+    assert client.get("/week/shop").context["step"].start == "/night"
 
 
 def test_a_newcomer_sees_saturdays_own_shop_and_one_button_that_stops_payments(client):
@@ -167,8 +225,19 @@ def test_the_idea_waits_for_friday_and_the_file_marks_only_the_learners_lines(cl
 
     own = "\n".join(line for line, is_own in response.context["lines"] if is_own)
     assert "You wrote the rules" in response.text
-    assert OWN_LINE in own and "PodDisruptionBudget" in own and "image:" not in own
-    assert client.get("/week/shop.yaml").text == shop
+    assert OWN_LINE in own and "preStop" in own and "image:" not in own
+    assert "readinessProbe" not in own and "PodDisruptionBudget" not in own
+    note, _, rest = client.get("/week/shop.yaml").text.partition("\n")
+    assert note.startswith("# ") and "retired" in note and rest == shop
+
+
+def test_the_file_marks_one_line_for_someone_who_only_changed_one(client):
+    shop = win_day(client, "saturday")
+    AttemptTask.objects.update(won_shop=shop.removeprefix(f"{OWN_LINE}\n"))
+
+    lines = client.get("/week/shop").context["lines"]
+
+    assert [line for line, is_own in lines if is_own] == ["  replicas: 2"]
 
 
 def test_the_shop_opens_in_a_free_lab_with_its_file_and_the_weeks_images(client):
@@ -197,8 +266,10 @@ def test_opening_too_many_labs_is_refused_on_the_shops_page(client, settings):
 
 def test_an_exam_closes_the_week_until_it_is_submitted(client):
     win_day(client, "saturday")
-    requests = [(client.get, each) for each in ("/week", "/week/shop", "/week/shop.yaml")]
-    requests += [(client.post, each) for each in ("/week/shop", "/week/frame")]
+    requests = [
+        (client.get, each) for each in ("/week", "/week/shop", "/week/shop.yaml", "/week/vote")
+    ]
+    requests += [(client.post, each) for each in ("/week/shop", "/week/frame", "/week/lab")]
 
     exam = Candidate("exam", client)
     assert {send(url).status_code for send, url in requests} == {409}
@@ -214,7 +285,7 @@ def test_the_week_outlives_its_labs_follows_a_transfer_and_is_erased(client):
     other = Client()
 
     other.post("/course/enter", {"code": client.post("/course/code").context["code"]})
-    assert other.get("/week/shop.yaml").text == shop
+    assert other.get("/week/shop.yaml").text.endswith(shop)
 
     other.post("/course/forget")
     assert not AttemptTask.objects.exists()
