@@ -9,10 +9,10 @@ rules:
   nodes:
     throughout: true
     expect: >-
-      objects("Node").filter(n, n.metadata.name.startsWith("worker-")).size() == 4
+      nodes().filter(n, n.name.startsWith("worker-")).size() == 4
       && !objects("Pod", "app").exists(p, has(p.spec.nodeName) && !p.spec.nodeName.startsWith("worker-"))
     near:
-      count: objects("Node").filter(n, n.metadata.name.startsWith("worker-")).size() != 4
+      count: nodes().filter(n, n.name.startsWith("worker-")).size() != 4
       control-plane: "true"
   # One report may wait, because the free room can be split between workers through nobody's fault.
   owner:

@@ -70,7 +70,7 @@ class Monitor(Observer):
         self.elapsed: Duration = 0
         self._apps, self.blame = apps, FailureAttributor(world, kind, apps)
         self._seen: tuple[object, ...] = ()
-        self._on_change = on_change
+        self._solve_count, self._on_change = -1, on_change
         self.on_outage: Callable[[int], None] = lambda earlier: None
         """Is called when an app's outage begins, with the number of its earlier ones."""
 
@@ -89,8 +89,10 @@ class Monitor(Observer):
     def next_stop(self, limit: Instant) -> None:
         """Measure again if anything has changed."""
         world = self._world
-        state = world.store.version, world.last_fault
-        rates = self._current_rates()
+        state = world.store.state.version, world.last_fault
+        if state == self._seen and world.traffic.solve_count == self._solve_count:
+            return
+        rates, self._solve_count = self._current_rates(), world.traffic.solve_count
         if state != self._seen or any(map(is_not, rates, self._rates, strict=False)):
             self._seen, self._rates = state, rates
             self.measure()

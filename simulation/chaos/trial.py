@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection
 from copy import copy
+from functools import cached_property
 
 from simulation.chaos import limits
 from simulation.chaos.apps import find_workload, is_live, pods_of, read_problems, wanted_pods
@@ -141,7 +142,7 @@ class TrialRun:
             if not has_failed:
                 on_played(self._played)
         monitor.measure()
-        self._end, self._problems = create_mark(world, world.now), self._read_problems()
+        self._end = create_mark(world, world.now)
         self._data_losses = {
             e.key: explain_data_loss(world, e, self._data[e.key]) for e in self._apps
         }
@@ -169,6 +170,10 @@ class TrialRun:
                 if explain_blocked_drain(self._world, app, words[2]):
                     return reason("blocked-by-broken", app=app.name)
         return reason("command-failed", error=output.splitlines()[-1])
+
+    @cached_property
+    def _final_problems(self) -> dict[str, list[Reason]]:
+        return self._read_problems()
 
     def _read_problems(self) -> dict[str, list[Reason]]:
         """Return the lab's diagnosis of each app that has a problem."""
@@ -214,11 +219,11 @@ class TrialRun:
         status = FAILED if failures else SURVIVED
         ready = sum(is_live(world, each) for each in pods_of(world, app.key))
         causes = failures or accepted or self._list_warnings(app, ready)
-        problems = self._problems.get(app.key, [])
         if len(causes) == 1 and app_tally.current_failures:
-            causes += problems
+            causes += self._final_problems.get(app.key, [])
         elif len(causes) == 1 and causes[0].key == "chaos-fewer-pods":
             # A member that waits for its node is expected, and force-deleting it would be risky advice.
+            problems = self._final_problems.get(app.key, [])
             causes += [each for each in problems if each.key != "problem-stuck-terminating"]
         outages = [*cluster_tally.outages, *app_tally.outages]
         explanations = self._explain_outages(app) if app.traits else []

@@ -17,9 +17,8 @@ EVENTS_PER_INSTANT_MAX = 200_000
 """Maximum events at a single instant. Stops an engine bug in which an event keeps rescheduling itself
 without advancing time."""
 
-MEMOIZED_RESULTS_MAX = 16
-"""Cached results per memoized function. A lab has few pod templates, and searching a longer cache
-costs as much as recomputing."""
+MEMOIZED_RESULTS_MAX = 64
+"""Cached results per memoized function. A lab has few pod templates."""
 MESSAGE_CHARACTERS_MAX = 4_000
 """Total length of the messages that one query or session keeps for translation. `help` needs about a
 third of it. Older messages stay in English."""

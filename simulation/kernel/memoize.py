@@ -6,7 +6,6 @@ objects share are compared by identity, because many of them contain dicts and a
 
 from collections.abc import Callable
 from functools import wraps
-from operator import is_
 from typing import TypeVarTuple
 
 from simulation.kernel.limits import MEMOIZED_RESULTS_MAX
@@ -15,17 +14,19 @@ Values = TypeVarTuple("Values")
 
 
 def memoize_by_identity[*Values, R](function: Callable[[*Values], R]) -> Callable[[*Values], R]:
-    """Cache the most recent results of a pure function, keyed by the identity of its arguments."""
-    cache: list[tuple[tuple[object, ...], R]] = []
+    """Cache recent results of a pure function, keyed by the identity of its arguments."""
+    # An entry keeps its arguments alive, so that no other object can get their IDs.
+    cache: dict[tuple[int, ...], tuple[tuple[object, ...], R]] = {}
 
     @wraps(function)
     def call(*values: *Values) -> R:
-        for cached_args, result in cache:
-            if all(map(is_, cached_args, values, strict=False)):
-                return result
+        key = tuple(map(id, values))
+        if entry := cache.get(key):
+            return entry[1]
         result = function(*values)
-        cache.insert(0, (values, result))
-        del cache[MEMOIZED_RESULTS_MAX:]
+        if len(cache) >= MEMOIZED_RESULTS_MAX:
+            cache.clear()
+        cache[key] = values, result
         return result
 
     return call

@@ -7,6 +7,7 @@ restoring along the way, never changes the outcome.
 
 import lzma
 import zlib
+from collections.abc import Callable
 from functools import lru_cache
 
 import msgspec
@@ -282,11 +283,14 @@ class Lab:
         budget: int | None = None,
         stop_at: str = "",
         watch: Observer | None = None,
+        is_over: Callable[[], bool] | None = None,
     ) -> Progress:
         """Advance time until an instant, until the event budget runs out, or until a stop.
 
         A stop is anything that the watch waits for, or a notable event if stop_at asks for that. The budget
         limits work without affecting results: the next call continues where this one stopped.
+
+        is_over: is asked after each instant that has events. If it's true, that instant takes the place of `until`.
         """
         world = self.world
         timeline = world.timeline
@@ -317,6 +321,8 @@ class Lab:
                     )
                     break
             world.moves += events - events_before
+            if is_over and not due_events and is_over():
+                until = world.now
         if stops.should_stop(until):
             return stops.progress(False, events)
         world.now = max(world.now, until)

@@ -148,7 +148,8 @@ def process_key(owner: str, container: str) -> str:
 def processes_of(machine: Machine, owner: str) -> list[Process]:
     """Return a pod's processes, sorted by container name."""
     prefix = f"{owner}/"
-    return [machine.processes[key] for key in sorted(machine.processes) if key.startswith(prefix)]
+    keys = [key for key in machine.processes if key.startswith(prefix)]
+    return [machine.processes[key] for key in sorted(keys)]
 
 
 def rename_owner(machine: Machine, old: str, new: str) -> None:

@@ -4,6 +4,7 @@ Playback runs in real time just after an action or a notable event, speeds up du
 periods. Recording is deterministic: the same history always produces the same replay.
 """
 
+from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from simulation.kernel.meter import Meter
@@ -62,11 +63,14 @@ class _RecordedLab(Lab):
         budget: int | None = None,
         stop_at: str = "",
         watch: Observer | None = None,
+        is_over: Callable[[], bool] | None = None,
     ) -> Progress:
         """Advance in short steps, and take a frame at each notable event and whenever one is due.
 
-        `stop_at` is ignored.
+        `stop_at` is ignored. With `is_over`, only one instant passes, and the caller has to call again.
         """
+        if is_over and (due := self.next_due()) is not None:
+            until = min(until, due)
         recorder, events = self.recorder, 0
         while True:
             end = min(until, recorder.due)

@@ -194,6 +194,12 @@ class Player:
         is_watch = session.goal in WATCHES
         deadline = self.lab.now + (WATCH_TIMEOUT if is_watch else SESSION_TIMEOUT)
         next_line = 0
+
+        def has_news() -> bool:
+            has_output = next_line < session.dropped + len(session.lines)
+            is_forwarding = session.stage == WAITING and session.goal == port_forward.GOAL
+            return has_output or session.has_usage_error or session.stage == DONE or is_forwarding
+
         while True:
             if session.has_usage_error:
                 raise ScriptError(statement.line, "\n".join(each.text for each in session.lines))
@@ -214,8 +220,10 @@ class Player:
                 sessions.cancel(self.lab.world, session.id)
                 # An interrupted program takes a moment to exit.
                 deadline = self.lab.now + SESSION_TIMEOUT
-            else:
+            elif self.story_topics:
                 self.lab.advance(due, watch=self.watch)
+            else:
+                self.lab.advance(deadline, watch=self.watch, is_over=has_news)
         self.status = session.exit_code or 0
         del sessions.state.sessions[session.id]
 

@@ -45,6 +45,7 @@ class _MeteredLab(Lab):
         budget: int | None = None,
         stop_at: str = "",
         watch: Observer | None = None,
+        is_over: Callable[[], bool] | None = None,
     ) -> Progress:
         """Advance, pausing whenever the recorder or the monitor is due. Raise TooMuchWork once the events run out."""
         while True:
@@ -52,7 +53,7 @@ class _MeteredLab(Lab):
             end = min([until, *(each.due for each in (self.recorder, self.monitor) if each)])
             with self.meter.running() if self.meter else nullcontext():
                 progress = super().advance(
-                    end, min(budget or remaining_events, remaining_events), stop_at, watch
+                    end, min(budget or remaining_events, remaining_events), stop_at, watch, is_over
                 )
             self.events_left -= progress.events
             if self.events_left <= 0:
@@ -61,7 +62,7 @@ class _MeteredLab(Lab):
                 self.recorder.take_frame()
             if self.monitor and self.now >= self.monitor.due:
                 self.monitor.scrape()
-            if end == until or not progress.done:
+            if end == until or not progress.done or (is_over and is_over()):
                 return progress
 
 

@@ -58,6 +58,8 @@ def write_log(
     is_running = process_key(run.uid, spec.name) in cluster.machines[node].processes
     if container is None or not is_running or spec.image.partition(":")[0] not in STARTUP_LINES:
         return
+    if not lines and topic not in (container.log_topics or ()):
+        return
     if topic:
         topics = dict(container.log_topics or {})
         current_lines = {_checksum(line): line for line in lines}

@@ -15,6 +15,7 @@ from simulation.kube.network.flows import MilliRate
 from simulation.kube.network.ingress.annotations.rate_limit import Bucket
 from simulation.kube.network.ingress.routing import match_rule
 from simulation.kube.network.ingress.tables import (
+    Destination,
     IngressTables,
     SourceVersions,
     build_ingress_tables,
@@ -73,6 +74,10 @@ class Traffic:
         """Rate limit buckets for read-only requests. These are never checkpointed."""
         self.solver_inputs: SolverInputs | None = None
         """The inputs of the current rates, or None if something has changed since."""
+        self.solve_count = 0
+        """Changes whenever the routes get new rates."""
+        self.destinations: dict[str, tuple[IngressTables, Destination]] = {}
+        """Where each route's requests last ended up, and the tables that decided it."""
         self.metered_until: Instant = -1
         """The CPU counters need no update until this time, unless the load changes."""
         self.allowances: Mapping[str, MilliRate] = {}

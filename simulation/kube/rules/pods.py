@@ -98,9 +98,9 @@ def matches_selector(selector: LabelSelector | None, labels: dict[str, str]) -> 
     """Return whether labels satisfy a selector. A missing selector matches nothing."""
     if selector is None:
         return False
-    if any(labels.get(key) != value for key, value in selector.match_labels.items()):
+    if not selector.match_labels.items() <= labels.items():
         return False
-    return all(
+    return not selector.match_expressions or all(
         _OPERATORS[each.operator](labels.get(each.key), each.values)
         for each in selector.match_expressions
     )

@@ -158,6 +158,7 @@ class Evaluator:
         try:
             expression = compile_expression(source)
             self.facts.at, self.facts.names = at, expression.names
+            self.facts.whole = expression.whole
             self._calls.start(expression)
             latest = self._latest.pop(source, None)
             if latest is not None and self._still_holds(expression, latest, stamp):

@@ -6,14 +6,14 @@ time it raises an ExpressionError.
 """
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import lru_cache
 from typing import Any
 
 from simulation.kernel.meter import TooMuchWork
 from simulation.kernel.records import Record
 from simulation.kube.api.cel.cost import SCALAR, Estimator, Size, TooCostly
-from simulation.kube.api.cel.parser import MACRO_NAMES, tokenize
+from simulation.kube.api.cel.parser import MACRO_NAMES, Node, tokenize
 from simulation.kube.api.cel.programs import BUILTINS, CALLBACKS, Program
 from simulation.lab.conditions import (
     container_facts,
@@ -87,10 +87,18 @@ class ExpressionTooCostly(ExpressionError, TooMuchWork):
         super().__init__(TOO_COSTLY)
 
 
+def _list_whole_fields(node: Node, is_selected_from: bool = False) -> Iterator[str]:
+    """Yield the fields whose own value is used. In `pod.spec.nodeName`, that's only `nodeName`."""
+    if node.kind == "select" and not is_selected_from:
+        yield node.text
+    for child in node.children:
+        yield from _list_whole_fields(child, node.kind == "select")
+
+
 class Expression:
     """A compiled expression, and what it reads."""
 
-    __slots__ = ("_estimates", "names", "program", "reads", "store_readers", "work")
+    __slots__ = ("_estimates", "names", "program", "reads", "store_readers", "whole", "work")
 
     def __init__(self, source: str) -> None:
         self.program = Program(source)
@@ -102,7 +110,8 @@ class Expression:
         except TooCostly:
             raise ValueError(TOO_COSTLY) from None
         names = self.program.names
-        strings = (text[1:-1] for kind, text, _ in tokenize(source) if kind == "string")
+        strings = [text[1:-1] for kind, text, _ in tokenize(source) if kind == "string"]
+        self.whole = frozenset((*strings, *_list_whole_fields(self.program.tree)))
         self.names = names.union(strings) if names & object_facts.OPEN_ENDED else names
         self.reads = frozenset(
             topic for topic, readers in READERS_BY_INPUT.items() if readers & names

@@ -18,7 +18,7 @@ Field = tuple[Any, Callable[["Facts", Any], Any]]
 class Facts:
     """A read-only view of a lab for evaluating conditions."""
 
-    __slots__ = ("at", "descriptions", "marks", "names", "world")
+    __slots__ = ("at", "descriptions", "marks", "names", "whole", "world")
 
     def __init__(self, world: TerminalWorld, marks: dict[str, TotalsSnapshot]) -> None:
         self.world = world
@@ -26,8 +26,10 @@ class Facts:
         self.at: Instant = world.now
         self.names: frozenset[str] = frozenset()
         """The words and strings in the current condition, which include the fields that it reads."""
-        self.descriptions: dict[tuple[str, frozenset[str]], tuple[object, Fact]] = {}
-        """Cache of (object version, encoded fields), keyed by (UID, `names`)."""
+        self.whole: frozenset[str] = frozenset()
+        """The names that it uses other than to select a field from them."""
+        self.descriptions: dict[tuple[object, ...], tuple[object, Fact]] = {}
+        """Cache of (object version, encoded fields), keyed by UID, `names` and `whole`."""
 
     def read_fields(self, fields: Mapping[str, Field], obj: Any, name: str = "") -> Fact:
         """Return the requested fields of an object, or their defaults if the named object doesn't exist."""

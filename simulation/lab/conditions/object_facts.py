@@ -5,6 +5,8 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from msgspec.structs import replace
+
 from simulation.formats.quantities import parse_quantity
 from simulation.helm.charts.chart import parse_values
 from simulation.helm.charts.documents import with_integers
@@ -21,6 +23,8 @@ from simulation.kube.api.rest.selectors import parse_label_selector
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.config import Secret
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.pod import Pod, PodStatus
 from simulation.kube.rules.pods import matches_selector
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.lab.conditions.facts import key_of
@@ -50,8 +54,12 @@ def _describe(facts: Facts, obj: AnyObject) -> Fact:
     if kind_of(obj) in KINDS.custom:
         # A custom object's apiVersion can change with its definition.
         return _encode(facts, obj)
-    cache, key = facts.descriptions, (obj.metadata.uid, facts.names)
-    if key not in cache or cache[key][0] is not obj:
+    if isinstance(obj, Pod) and facts.names.isdisjoint(("metadata", "status")):
+        # Most new versions of a pod only have a new status.
+        meta = ObjectMeta(uid=obj.metadata.uid, annotations=obj.metadata.annotations)
+        obj = replace(obj, metadata=meta, status=PodStatus())
+    cache, key = facts.descriptions, (obj.metadata.uid, facts.names, facts.whole)
+    if key not in cache or (cache[key][0] is not obj and cache[key][0] != obj):
         if len(cache) >= DESCRIPTIONS_KEPT_MAX:
             cache.clear()
         cache[key] = obj, _encode(facts, obj)
@@ -63,7 +71,8 @@ def _encode(facts: Facts, obj: AnyObject) -> Fact:
     content = _only_named(to_json(obj, facts.world.calendar), facts.names)
     for key in SECTIONS:
         if isinstance(content.get(key), dict):
-            content[key] = _only_named(content[key], facts.names) or content[key]
+            named = _only_named(content[key], facts.names)
+            content[key] = named if named or key not in facts.whole else content[key]
     return content | {"exists": True}
 
 

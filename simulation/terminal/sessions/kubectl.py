@@ -4,6 +4,8 @@ The initial read may have to wait for an API server that can serve it. The verb 
 sent one at a time, as kubectl does. What each verb does is decided elsewhere.
 """
 
+from functools import lru_cache
+
 import msgspec
 
 from simulation.kernel.units import MINUTE, SECOND, Duration
@@ -291,9 +293,13 @@ def _report_timeout(world: TerminalWorld, session: Session, call: ParsedCommand)
     world.sessions.end(world, session, 1)
 
 
+_parse_again = lru_cache(maxsize=1)(parse)
+"""A waiting command needs its arguments at every poll."""
+
+
 def call_of(session: Session) -> ParsedCommand:
     """Parse a session's argv, with the default namespace that applied when it started."""
-    call = parse(session.argv)
+    call = _parse_again(session.argv)
     if not session.namespace:
         return call
     return msgspec.structs.replace(call, context_namespace=session.namespace)

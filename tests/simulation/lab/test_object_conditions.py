@@ -127,6 +127,20 @@ def test_a_condition_sees_each_new_version_of_an_object():
     assert observer.value(f'{shop}.data.BANNER == "Sale"') is True
 
 
+def test_a_condition_that_only_reads_a_pods_spec_sees_it_change():
+    lab = open_shop()
+    play(lab, ["kubectl run solo --image=nginx:1.27", 10])
+    observer, source = Observer(lab.world, Watch()), 'object("Pod", "solo").spec'
+    whole = observer.value(source)
+    assert observer.value(f"{source}.containers[0].image") == "nginx:1.27"
+    assert observer.value(f"has({source}.hostname)") is False
+
+    play(lab, ["kubectl set image pod/solo solo=nginx:1.28", 10])
+
+    assert whole["nodeName"] and whole["volumes"][0]["name"].startswith("kube-api-access-")
+    assert observer.value(f"{source}.containers[0].image") == "nginx:1.28"
+
+
 def test_an_unchanged_lab_is_not_sent_a_request_every_second(monkeypatch):
     lab, sent = open_shop(), []
     request = FUNCTIONS["request"]

@@ -248,10 +248,10 @@ class ControllerManager:
                     for key in keys_of(change):
                         queues[name].add(key, due, (change.id,), _is_spec_edit(change, key))
         for name in self.reconcilers:
-            if name not in queues:
+            if (queue := queues.get(name)) is None:
                 if self.state.holder:
                     self._queue_all(cluster, name, {})
-            elif queues[name].queued:
+            elif queue.queued:
                 self._schedule_worker(cluster, name, due)
 
     def queue(

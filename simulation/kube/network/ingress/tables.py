@@ -11,6 +11,7 @@ from simulation.kube.network.ingress.ingresses import (
     build_ingress_rules,
     list_served_ingresses,
 )
+from simulation.kube.network.ingress.proxying import HTTP
 from simulation.kube.network.ingress.routing import RouteRule
 from simulation.kube.objects.service import EndpointSlice, Service
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
@@ -52,6 +53,19 @@ class IngressTables(Record):
     """By TLS host."""
 
 
+class Destination(Record):
+    """Where a user's request ends up after redirects."""
+
+    rule: RouteRule | None = None
+    """The location that proxies the request, or None if it never reaches a Service."""
+    failure_cause: str = ""
+    """Why the request failed. Empty if the user was redirected out of the cluster."""
+    host: str = ""
+    path: str = "/"
+    """The path that the Service receives, after any rewrite."""
+    scheme: str = HTTP
+
+
 def build_ingress_tables(view: View) -> IngressTables:
     """Build the routing tables from a view."""
     ingresses = list_served_ingresses(view)
@@ -65,7 +79,7 @@ def build_ingress_tables(view: View) -> IngressTables:
 
 def source_versions(view: View, tables: IngressTables) -> SourceVersions | None:
     """Return the current versions of the objects that these tables depend on, or None if they are unknown."""
-    versions = tuple(view.changed_at(kind) for kind in RULE_KINDS)
+    versions = tuple(map(view.changed_at, RULE_KINDS))
     if None in versions:
         return None
     slices = (
@@ -86,6 +100,12 @@ def backends_of(rule: RouteRule) -> list[str]:
         return [backend.name for backend in rule.http.backends if not backend.error]
     others = (rule.canary.backend if rule.canary else "", rule.options.default_backend)
     return [each for each in (rule.backend, *others) if each]
+
+
+def is_self_contained(tables: IngressTables) -> bool:
+    """Return whether the tables alone decide where requests go, with no DNS lookup or authentication service."""
+    has_names = any(each[0].is_name for each in tables.upstreams.values() if each)
+    return not has_names and not any(rule.options.auth_url for rule in tables.rules)
 
 
 def active_canary(tables: IngressTables, rule: RouteRule) -> Canary | None:

@@ -6,8 +6,10 @@ custom.metrics.k8s.io come from the lab's own traffic.
 """
 
 from collections.abc import Sequence
+from functools import lru_cache
 from typing import Any
 
+from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Bytes, Duration, Instant, MilliCpu
 from simulation.kube.network.cluster import NetworkCluster
@@ -61,8 +63,12 @@ class PodMetrics(Record):
 
 def get_scrape_schedule(cluster: NetworkCluster) -> ScrapeSchedule:
     """Return metrics-server's scrape schedule."""
-    period = cluster.settings.metrics_resolution
-    return ScrapeSchedule(cluster.dice.below(period, "metrics-server"), period)
+    return _roll_schedule(cluster.dice, cluster.settings.metrics_resolution)
+
+
+@lru_cache(maxsize=1)
+def _roll_schedule(dice: Dice, period: Duration) -> ScrapeSchedule:
+    return ScrapeSchedule(dice.below(period, "metrics-server"), period)
 
 
 def get_pod_metrics(cluster: NetworkCluster, pod: Pod) -> PodMetrics | None:

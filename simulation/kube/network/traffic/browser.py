@@ -7,7 +7,6 @@ certificate authority.
 
 from collections.abc import Callable
 
-from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.cluster import CoreCluster
 from simulation.kube.network.flows import READ_TIMEOUT, MilliRate, RetryPolicy
@@ -21,28 +20,15 @@ from simulation.kube.network.ingress.handler import (
     handle_request,
 )
 from simulation.kube.network.ingress.http_rules import WeightedBackend
-from simulation.kube.network.ingress.proxying import HTTP, HTTPS, NO_ROUTE, ProxyRequest
+from simulation.kube.network.ingress.proxying import HTTPS, NO_ROUTE, ProxyRequest
 from simulation.kube.network.ingress.routing import RouteRule
-from simulation.kube.network.ingress.tables import IngressTables, active_canary
+from simulation.kube.network.ingress.tables import Destination, IngressTables, active_canary
 from simulation.kube.network.nginx.frontend import select_certificate
 from simulation.kube.network.nginx.upstreams import max_tries
 
 ExternalAuth = Callable[[str], AuthResponse]
 REDIRECT_LIMIT = 20
 """The redirect limit of Chrome and Firefox."""
-
-
-class Destination(Record):
-    """Where a user's request ends up after redirects."""
-
-    rule: RouteRule | None = None
-    """The location that proxies the request, or None if it never reaches a Service."""
-    failure_cause: str = ""
-    """Why the request failed. Empty if the user was redirected out of the cluster."""
-    host: str = ""
-    path: str = "/"
-    """The path that the Service receives, after any rewrite."""
-    scheme: str = HTTP
 
 
 def follow_redirects(

@@ -18,7 +18,7 @@ from simulation.kube.network.ingress.annotations.rate_limit import RateLimit
 from simulation.kube.network.ingress.forwarding import forwarded_headers
 from simulation.kube.network.ingress.proxying import ProxyRequest
 from simulation.kube.network.ingress.routing import RouteRule
-from simulation.kube.network.ingress.tables import IngressTables
+from simulation.kube.network.ingress.tables import Destination, IngressTables, is_self_contained
 from simulation.kube.network.load_patterns import weight_targets
 from simulation.kube.network.nginx.frontend import call_external_auth
 from simulation.kube.network.nginx.logs import sample_failures
@@ -28,7 +28,6 @@ from simulation.kube.network.obstacles import Obstacle, at_endpoints, at_ingress
 from simulation.kube.network.proxy_backends import resolve_upstream_targets
 from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.network.traffic.browser import (
-    Destination,
     build_retry_policy,
     follow_redirects,
     split_traffic,
@@ -143,13 +142,22 @@ def destination_of(
     cluster: NetworkCluster, controller: IngressController, name: str
 ) -> Destination:
     """Return where a route's requests end up after redirects."""
+    tables, cache = controller.tables, cluster.traffic.destinations
+    if name in cache:
+        old, destination = cache[name]
+        if old.rules == tables.rules and old.certificates == tables.certificates:
+            cache[name] = tables, destination
+            return destination
     request = _initial_request(name)
-    return follow_redirects(
-        controller.tables,
+    destination = follow_redirects(
+        tables,
         request.host,
         request.path,
         lambda url: call_external_auth(cluster, controller.pod, url, {}, trace_from_pod),
     )
+    if is_self_contained(tables):
+        cache[name] = tables, destination
+    return destination
 
 
 def _total_rate_to_ingress(

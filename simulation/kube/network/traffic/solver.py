@@ -14,6 +14,7 @@ from simulation.kube.network import cpu_counters, obstacles, policies, stale_end
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods, is_serving
 from simulation.kube.network.flows import Rates
+from simulation.kube.network.ingress.tables import is_self_contained
 from simulation.kube.network.metrics.server import get_scrape_schedule
 from simulation.kube.network.nginx.logs import log_missing_endpoints
 from simulation.kube.network.proxy_cache import get_ingress_tables, get_service_map
@@ -159,6 +160,7 @@ def _solve_rates(
 ) -> CallGraph:
     """Compute the rates of all routes and clients, and of the calls that they cause."""
     traffic = graph.cluster.traffic
+    traffic.solve_count += 1
     for name, route in sorted(traffic.state.routes.items()):
         traffic.allowances = allowances.get(name, {})
         outcome = _solve_route(graph, name, route.rps, controllers)
@@ -303,14 +305,16 @@ def _solve_route(
     route_obstacles: list[obstacles.Obstacle] = []
     parts = []
     service = canary = ""
-    count = len(controllers)
+    count, solved = len(controllers), None
     for index, controller in enumerate(controllers):
         share = rate // count + (index < rate % count)
         if not controller.is_healthy:
             parts.append(Rates(failed={"connect-timeout": share} if share else {}))
             route_obstacles += obstacles.at_ingress(parts[-1], key_of(controller.pod))
             continue
-        outcome = solve_ingress_flow(graph, controller, name, share, count)
+        if solved != (share, controller.tables) or _depends_on_sender(graph, controller):
+            outcome = solve_ingress_flow(graph, controller, name, share, count)
+            solved = share, controller.tables
         parts += outcome.parts
         route_obstacles += outcome.obstacles
         cluster.log(
@@ -320,6 +324,12 @@ def _solve_route(
             service, canary = outcome.service, outcome.canary
     service, canary = service.partition(":")[0], canary.partition(":")[0]
     return FlowResult((combine_rates(parts),), service, canary, obstacles=tuple(route_obstacles))
+
+
+def _depends_on_sender(graph: CallGraph, controller: IngressController) -> bool:
+    """Return whether another controller with the same tables and rate could have a different outcome or effect."""
+    is_uniform = graph.cluster.links.are_healthy() and not graph.has_policies
+    return not is_uniform or bool(graph.caller_pods) or not is_self_contained(controller.tables)
 
 
 def combine_rates(parts: list[Rates]) -> Rates:
