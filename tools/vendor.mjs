@@ -23,7 +23,7 @@ const isAuthoringScript = (entry) => /\/pages\/(authoring|console)\//.test(entry
 const STANDALONE = /\/painter\.ts$|\/packages\/|\/class-bar\/student\./;
 const [LESSON_PAGE, LAB_PAGE] = ["lesson", "lab"].map((name) => `static/js/pages/${name}/main.tsx`);
 // These use large parts of the lab's page, which a lesson shouldn't load before it needs them.
-const USES_LAB_PANELS = /\/main\.tsx$|\/inspector-content\.tsx$/;
+const USES_LAB_PANELS = /\/main\.tsx$|\/inspector-content\.tsx$|\/why\/narrators\.ts$/;
 const staticPath = (file) => `vendor/${basename(file)}`;
 
 const metafiles = [];
