@@ -16,8 +16,10 @@ const FLIGHT_MS = 650;
 const FLIGHTS_MAX = 120;
 
 const ZOOM_MS = 380;
-/** The shop grows this much while the camera moves in. */
+/** A close-up is this much larger than its thing in the shop. */
 const ZOOM = 3;
+/** It starts fast, because the previous picture is already gone. */
+const ZOOM_EASING = "cubic-bezier(.1, .6, .2, 1)";
 const EASING = "cubic-bezier(.5, 0, .2, 1)";
 export const CLOSE_UP = "close-up";
 
@@ -56,7 +58,7 @@ export class Viewport {
   show(view: string, content: ComponentChild, opened?: Selection): void {
     const { element } = this;
     const departures = view === this.shown ? null : this.#podBoxes();
-    const [left, before] = [this.#opened, element.firstElementChild];
+    const left = this.#opened;
     const origin = departures && opened && this.#centerOf(opened);
     const hasFocus = element.contains(document.activeElement);
     this.#opened = opened;
@@ -75,8 +77,8 @@ export class Viewport {
     const next = opened ? element.querySelector("[data-back]") : left && this.find(left)[0];
     if (isAdrift && (opened || left)) (next as HTMLElement | null)?.focus({ preventScroll: true });
     if (prefersReducedMotion()) return;
-    if (origin) this.#zoomIn(origin, before);
-    else if (left) this.#zoomOut(this.#centerOf(left));
+    if (origin) this.#zoom(1 / ZOOM, origin);
+    else if (left) this.#zoom(ZOOM, this.#centerOf(left));
     else this.#fly(departures);
   }
 
@@ -131,29 +133,11 @@ export class Viewport {
     return `${share("x", "width")}% ${share("y", "height")}%`;
   }
 
-  /** The close-up grows out of its thing, while a copy of the shop grows past the camera and fades. */
-  #zoomIn(transformOrigin: string, shop: Element | null): void {
-    const timing = { duration: ZOOM_MS, easing: EASING };
+  /** A close-up grows out of its thing, and the shop shrinks back around it. */
+  #zoom(from: number, transformOrigin: string): void {
     this.element.firstElementChild?.animate(
-      { scale: [1 / ZOOM, 1], opacity: [0, 1], transformOrigin: [transformOrigin, transformOrigin] },
-      timing,
-    );
-    if (!shop || shop.isConnected) return;
-    const ghost = Object.assign(document.createElement("div"), { className: "camera-ghost", inert: true });
-    for (const each of [shop, ...shop.querySelectorAll("[id], [data-key], [data-announce]")])
-      for (const name of ["id", "data-key", "data-announce"]) each.removeAttribute(name);
-    ghost.append(shop);
-    this.element.after(ghost);
-    shop
-      .animate({ scale: [1, ZOOM], opacity: [1, 0], transformOrigin: [transformOrigin, transformOrigin] }, timing)
-      .finished.finally(() => ghost.remove())
-      .catch(() => {});
-  }
-
-  #zoomOut(transformOrigin: string): void {
-    this.element.firstElementChild?.animate(
-      { scale: [ZOOM, 1], opacity: [0, 1], transformOrigin: [transformOrigin, transformOrigin] },
-      { duration: ZOOM_MS, easing: EASING },
+      { scale: [from, 1], opacity: [0, 1], transformOrigin: [transformOrigin, transformOrigin] },
+      { duration: ZOOM_MS, easing: ZOOM_EASING },
     );
   }
 

@@ -18,7 +18,7 @@ async function settle(root: Element): Promise<void> {
     await nextPaint();
     await document.fonts.ready;
     const awaitsCrowd = root.querySelector("[data-travelers]:not([width])");
-    const isMoving = awaitsCrowd || root.querySelector(".camera-ghost");
+    const isMoving = awaitsCrowd || root.querySelector(".cluster-viewport > *")?.getAnimations().length;
     [html, still] = [root.innerHTML, html === root.innerHTML && !isMoving ? still + 1 : 0];
   }
 }
