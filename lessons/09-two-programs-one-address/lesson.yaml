@@ -72,6 +72,21 @@ controls:
         - >-
           kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"prize","$patch":"delete"}]}}}}'
         - kubectl create deployment prize --image=ghcr.io/shop/prize:1.0
+  callee:
+    kind: choice
+    value: >-
+      [object("ConfigMap", "tickets").data.page].map(a, pods("raffle").exists(p, p.ip == a) ? "ip" : a)[0]
+    runs:
+      localhost:
+        - >-
+          kubectl patch configmap tickets -p '{"data":{"page":"localhost"}}'
+      page:
+        - >-
+          kubectl patch configmap tickets -p '{"data":{"page":"page"}}'
+      ip:
+        - kubectl rollout status deployment raffle --timeout=60s
+        - IP=$(kubectl get pods -l app=raffle -o 'jsonpath={.items[0].status.podIP}')
+        - 'kubectl patch configmap tickets -p "{\"data\":{\"page\":\"$IP\"}}"'
 
 steps:
   - id: move
@@ -244,8 +259,8 @@ steps:
     rule: {about: crash/after}
 
   - id: your-turn
-    figures: [pod raffle tickets prize volumes]
-    controls: [tickets, prize, replicas]
+    figures: [pod raffle tickets prize volumes raffle-tickets]
+    controls: [tickets, prize, callee]
     explanations: always
     challenge:
       speed: 4

@@ -10,6 +10,7 @@ images:
     base: alpine
     programs: curl
     ports: 9000
+    request_log: gave out ticket ${requests}
     pages:
       /: {body: "ticket number ${requests}\n"}
   - name: ghcr.io/shop/prize
@@ -19,6 +20,11 @@ images:
       /shared/prize.txt: "Ticket number 3 wins a bicycle.\n"
 # Recreate keeps old and new pods from crowding the picture together.
 manifests: |
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: tickets}
+  data: {page: ""}
+  ---
   apiVersion: apps/v1
   kind: Deployment
   metadata: {name: raffle}

@@ -7,20 +7,8 @@ choices:
   count: ["2", "3"]
 healthy: [raffle]
 may_break:
-  replicas raffle: The task is to scale it.
   deleted Deployment/prize: Its container moves into the raffle's pod.
 checks:
-  scaled:
-    points: 1
-    expect: deployment("raffle").ready >= {count} && deployment("raffle").images.exists(i, i.contains("page"))
-    within: 30s
-  single:
-    do: [wait 10s]
-    expect: >-
-      objects("Pod").filter(p, pod(p.metadata.name).ready && p.spec.containers.exists(c, c.image.contains("tickets"))).size() == 1
-    within: 30s
-    near:
-      copied: deployment("raffle").replicas > 1 && deployment("raffle").images.exists(i, i.contains("tickets"))
   shared:
     points: 1
     do: [wait 5s]
@@ -28,10 +16,36 @@ checks:
     within: 10s
     near:
       apart: '!deployment("raffle").images.exists(i, i.contains("prize"))'
+  reached:
+    points: 1
+    expect: >-
+      object("ConfigMap", "tickets").data.page != ""
+      && request("http://" + object("ConfigMap", "tickets").data.page + ":8080/",
+      deployment("tickets").exists ? "tickets" : "raffle").body.contains("Welcome")
+    within: 10s
+    near:
+      local: 'deployment("tickets").exists && object("ConfigMap", "tickets").data.page == "localhost"'
+      by-name: 'object("ConfigMap", "tickets").data.page == "page"'
+      replaced: >-
+        object("ConfigMap", "tickets").data.page.startsWith("10.")
+        && !pods("raffle").exists(p, p.ip == object("ConfigMap", "tickets").data.page)
+  single:
+    do:
+      - kubectl scale deployment raffle --replicas={count}
+      - wait 15s
+      - >-
+        for pod in $(kubectl get pods -o name);
+        do kubectl exec $pod -c tickets -- curl -s "localhost:9000/?n=[1-3]"; done
+      - wait 5s
+    expect: >-
+      deployment("raffle").ready == {count}
+      && objects("Pod").filter(p, log(p.metadata.name, "tickets").contains("ticket 3")).size() == 1
+    within: 5s
+    near:
+      copied: deployment("raffle").images.exists(i, i.contains("tickets"))
 result:
-  checks: [shared]
-  measure: pods("raffle").filter(p, file(p.name, "/prizes/prize.txt", "page") != "").size()
-  better: higher
+  checks: [single]
+  measure: objects("Pod").filter(p, log(p.metadata.name, "tickets").contains("ticket 3")).size()
 solution:
   - &out >-
     kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"tickets","$patch":"delete"}]}}}}'
@@ -39,19 +53,47 @@ solution:
   - &in >-
     kubectl patch deployment raffle -p '{"spec":{"template":{"spec":{"containers":[{"name":"prize","image":"ghcr.io/shop/prize:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}]}}}}'
   - &delete kubectl delete deployment prize
-  - &scale kubectl scale deployment raffle --replicas={count}
+  - &wait kubectl rollout status deployment raffle --timeout=60s
+  - &find IP=$(kubectl get pods -l app=raffle -o 'jsonpath={.items[0].status.podIP}')
+  - &address 'kubectl patch configmap tickets -p "{\"data\":{\"page\":\"$IP\"}}"'
 also:
   - - *own
-    - *scale
     - >-
       kubectl patch deployment raffle --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/1",
       "value":{"name":"prize","image":"ghcr.io/shop/prize:1.0","volumeMounts":[{"name":"shared","mountPath":"/shared"}]}}]'
+    - kubectl expose deployment raffle --port=8080
+    - >-
+      kubectl patch configmap tickets -p '{"data":{"page":"raffle"}}'
 partial:
   all-together:
     earns: []
-    do: [*in, *delete, *scale]
+    do: [*in, *delete]
     says: {single: copied}
   all-apart:
-    earns: [scaled]
-    do: [*out, *own, *scale]
+    earns: [reached]
+    do: [*out, *own, *wait, *find, *address]
     says: {shared: apart}
+  still-local:
+    earns: [shared]
+    do:
+      - *out
+      - *own
+      - *in
+      - *delete
+      - >-
+        kubectl patch configmap tickets -p '{"data":{"page":"localhost"}}'
+    says: {reached: local}
+  by-name:
+    earns: [shared]
+    do:
+      - *out
+      - *own
+      - *in
+      - *delete
+      - >-
+        kubectl patch configmap tickets -p '{"data":{"page":"page"}}'
+    says: {reached: by-name}
+  too-early:
+    earns: [shared]
+    do: [*find, *address, *out, *own, *in, *delete]
+    says: {reached: replaced}

@@ -44,7 +44,7 @@ export function ChallengeText({ player }: { player: Player }): VNode {
       {sentence(tradeoff ? written(tradeoff.invitation) : title)}
       {tradeoff && <Costs tradeoff={tradeoff} isImproving />}
       {text.map((each) => (
-        <p data-spoken={challenge.tests ? "" : undefined}>{written(each)}</p>
+        <p class={styles.brief} data-spoken={challenge.tests ? "" : undefined}>{written(each)}</p>
       ))}
       <Goals player={player} />
       {!isTesting && <Outcome player={player} />}

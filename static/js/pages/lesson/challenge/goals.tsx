@@ -59,9 +59,10 @@ function CheckRow({
   const isShown = playback.check === id;
   const isPlaying = isShown && playback.isTesting && passed === null;
   const canWatch = !playback.isTesting && (passed === false || (challenge!.passed && challenge!.staged.includes(id)));
-  const isFailure = passed === false && isExpanded;
-  // A mark has to agree with the picture. The explanation stays, because the learner is working from it.
+  // A mark has to agree with the picture.
   const isOutdated = run.state.is_test_outdated && !challenge!.passed && !playback.isTesting && !playback.replay;
+  // Someone who is typing a fix still works from the explanation. Above controls, it would only hide the other goals.
+  const isFailure = passed === false && isExpanded && (!isOutdated || challenge!.needs_typing);
   const failureMark = mark(check.is_unmeasured ? "unmeasured" : "wrong");
   const row = useRef<HTMLLIElement>(null);
   useLayoutEffect(() => void ((isPlaying || isFailure) && reveal(row.current)), [isPlaying, isFailure]);
