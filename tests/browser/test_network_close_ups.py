@@ -50,17 +50,26 @@ def test_a_service_keeps_its_address_while_a_pod_is_replaced(visit: Visit) -> No
 def test_a_customer_takes_a_bare_path_and_says_when_an_address_is_invalid(visit: Visit) -> None:
     page = Learner(visit(**PHONE), "the-way-in-from-outside", at="match/do").page
     address, outcome = page.get_by_role("textbox", name="Address"), page.locator("[data-page]")
-    expect(outcome).to_have_text("200 cart")
+    expect(outcome).to_have_text("cart responded")
 
-    for typed, result in (("/", "200 web"), ("ftp://shop.local", "This address can’t be opened")):
+    for typed, result in (("/", "web responded"), ("ftp://shop.local", "This address can’t be opened")):
         address.fill(typed)
         address.press("Enter")
         expect(outcome).to_have_text(result)
 
 
-def test_a_phone_shows_the_pods_that_outlive_their_service(visit: Visit) -> None:
+def test_a_rules_road_breaks_without_its_service_and_a_phone_still_shows_the_pods(
+    visit: Visit,
+) -> None:
     phone = visit(**PHONE | {"height": 664})
-    page = Learner(phone, "the-way-in-from-outside", at="unlisted/predict").page
+    page = Learner(phone, "the-way-in-from-outside", at="unlisted/do").page
+    broken = page.locator("#place [data-road^=lane][data-closed]")
+    expect(page.locator("[data-page]")).to_have_text("cart responded")
+    expect(broken).to_have_count(0)
 
+    page.get_by_role("switch", name="cart Service").tap()
+
+    expect(page.locator("[data-page]")).to_have_text("503 Service Unavailable")
+    expect(broken).to_have_count(1)
     for pods in ("Ready pods: 6", "Ready pods: 4"):
         expect(page.get_by_label(pods)).to_be_in_viewport(ratio=1)

@@ -6,7 +6,8 @@ import { nameColor } from "../../cluster/color.ts";
 import { CONNECTION_ERRORS } from "../../cluster/request-errors.ts";
 import type { Result } from "../figures/browser-tab.ts";
 import { nameOf, podsOf, useView } from "../figures/kit/view.ts";
-import { Cube } from "./kit/art.tsx";
+import styles from "./caller.module.css";
+import { Building, Cube, Floor } from "./kit/art.tsx";
 import { type Outcome, Speaker } from "./visitor.tsx";
 
 /** The shortest time between two requests. */
@@ -45,7 +46,8 @@ export interface Call {
   app: string;
   service: string;
   url: string;
-  hasPod: boolean;
+  /** Undefined while none of the app's pods is ready. */
+  node?: string;
   hasFailed: boolean;
   outcome: Outcome;
 }
@@ -59,15 +61,21 @@ export function useCall(app: string | undefined, service: string): Call | undefi
   if (!app) return undefined;
   const hasFailed = Boolean(result && (!result.code || result.code >= 400));
   const text = !result ? "" : result.code ? `${result.code} ${result.phrase}` : CONNECTION_ERRORS[result.trouble]();
-  return { app, service, url, hasPod: Boolean(pod), hasFailed, outcome: { text, level: hasFailed ? "bad" : "ok" } };
+  return { app, service, url, node: pod?.node, hasFailed, outcome: { text, level: hasFailed ? "bad" : "ok" } };
 }
 
-export const Caller = ({ call: { app, url, hasPod, outcome } }: { call: Call }): VNode => (
+export const Caller = ({ call: { app, url, node, outcome } }: { call: Call }): VNode => (
   <Speaker
     names={[`pod/${app}`]}
     end="caller"
     outcome={outcome}
-    figure={<Cube status={hasPod ? "ok" : "gone"} color={nameColor(app)} />}
+    figure={
+      <Building class={styles.node}>
+        <Floor office={node}>
+          <Cube end="calling pod" status={node ? "ok" : "gone"} color={nameColor(app)} />
+        </Floor>
+      </Building>
+    }
   >
     <span>
       <b>{app}</b> → <code>{url}</code>

@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { wrappable } from "../../cluster/labels.tsx";
 import type { AppRow } from "../../core/app-rows.ts";
+import type { Selection } from "../../core/lab.ts";
 import { many, number, t } from "../../words.js";
 import { Thing } from "../figures/kit/parts.tsx";
 import { nameOf, useView } from "../figures/kit/view.ts";
@@ -24,10 +25,12 @@ interface Props {
   census: Census;
   gap?: Gap;
   color: string;
-  shows: Record<"controller" | "replicaSets" | "rollout" | "details", boolean>;
+  shows: Record<"replicaSets" | "rollout" | "details", boolean>;
+  /** Leads on to another close-up. A projector has no cards, so that's its only way there. */
+  open?(target: Selection): void;
 }
 
-export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
+export function DeploymentBoard({ census, gap, color, shows, open }: Props): VNode {
   const { store, explains } = useView();
   const { key, name, row, members, want, have, ready } = census;
   const app = store.table("app")[key] as AppRow | undefined;
@@ -50,12 +53,23 @@ export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
       ? looks
       : Array.from({ length: scaled(have) }, (_, i): Look => (i < scaled(ready) ? "ready" : "waiting"));
   const made = gap?.made.length ?? 0;
+  const autoscaler = Object.values(store.table("autoscaler")).find(({ workload }) => workload === key);
   const starting = Math.min(made, have - ready);
   return (
     <Board names={[`deployment/${name}`]} class={styles.board} style={{ "--app": color, "--cubes": scaled(all) || 1 }}>
-      <Thing object={["Deployment", `${row.ns}/${name}`]} names={[]} class={styles.title}>
-        <span>{t("Deployment")}</span> <b>{name}</b>
-      </Thing>
+      <div class={styles.heading}>
+        <Thing object={["Deployment", `${row.ns}/${name}`]} names={[]} class={styles.title}>
+          <span>{t("Deployment")}</span> <b>{name}</b>
+        </Thing>
+        {open && (
+          <Thing
+            class={styles.link}
+            onSelect={() => open({ kind: "HorizontalPodAutoscaler", key: `${row.ns}/${autoscaler?.name ?? name}` })}
+          >
+            {t("Autoscaling")}
+          </Thing>
+        )}
+      </div>
       <div class={styles.counts}>
         <p data-side="want" style={{ "--span": scaled(want) }}>
           <span data-term="replicas">{t("Wants")}</span> <b data-want>{number(want)}</b>
@@ -83,10 +97,9 @@ export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
       </div>
       <div class={styles.desk}>
         <Stop end="alley" class={styles.alley} />
-        <Stamp images={row.images.map((image) => (shows.details ? image : nameOf(image)))} pressedFor={gap?.made[0]} />
+        <Stamp images={row.images} isDetailed={shows.details} pressedFor={gap?.made[0]} open={open} />
         <div>
           {app && shows.replicaSets && <ReplicaSets census={census} app={app} showsNames={shows.details} />}
-          {app && shows.controller && <Controller census={census} app={app} />}
           {app && shows.rollout && <Rollout app={app} />}
         </div>
       </div>
@@ -94,8 +107,14 @@ export function DeploymentBoard({ census, gap, color, shows }: Props): VNode {
   );
 }
 
+interface StampProps extends Pick<Props, "open"> {
+  images: string[];
+  isDetailed: boolean;
+  pressedFor?: string;
+}
+
 /** The template is a rubber stamp, which comes down once for each decision. */
-const Stamp = ({ images, pressedFor }: { images: string[]; pressedFor?: string }): VNode => (
+const Stamp = ({ images, isDetailed, pressedFor, open }: StampProps): VNode => (
   <Thing key={pressedFor} names={["template"]} class={styles.stamp} data-pressed={pressedFor && ""}>
     <svg viewBox="0 0 60 30" aria-hidden="true">
       <path d="M8 30q16-1 17-14a9 8 0 1 1 10 0q1 13 17 14z" />
@@ -107,16 +126,20 @@ const Stamp = ({ images, pressedFor }: { images: string[]; pressedFor?: string }
       <b data-term="pod-template">{t("Pod template")}</b>
       <span>
         {images.map((image) => (
-          <code key={image}>{wrappable(image)}</code>
+          <Thing key={image} onSelect={open && (() => open({ kind: "Image", key: image }))}>
+            <code>{wrappable(isDetailed ? image : nameOf(image))}</code>
+          </Thing>
         ))}
       </span>
     </span>
   </Thing>
 );
 
-/** The controller explains the outcome, so its steps stay hidden while a question is open. */
-function Controller({ census: { want, have, isWatched }, app }: { census: Census; app: AppRow }): VNode {
+/** The controller reads the Deployment from outside. It explains the outcome, so its steps stay hidden while a question is open. */
+export function Controller({ census: { key, want, have, isWatched } }: { census: Census }): VNode | null {
   const { store, explains } = useView();
+  const app = store.table("app")[key] as AppRow | undefined;
+  if (!app) return null;
   const decision = latestDecision(store, app, store.readAt);
   const what = decision && many("{n} pod", "{n} pods", decision.pods.length);
   // During a rollout, each decision is about one version.
@@ -129,7 +152,12 @@ function Controller({ census: { want, have, isWatched }, app }: { census: Census
       ? t("created {what}", { what })
       : t("deleted {what}", { what });
   return (
-    <Thing names={["controller"]} class={styles.note} level={!isWatched ? "bad" : explains && decision ? "ok" : ""}>
+    <Thing
+      names={["controller"]}
+      class={styles.controller}
+      level={!isWatched ? "bad" : explains && decision ? "ok" : ""}
+    >
+      <Cube status={isWatched ? "ok" : "gone"} color="var(--raft)" />
       <b data-term="controller">{t("Controller")}</b>{" "}
       <em>
         {!isWatched ? (

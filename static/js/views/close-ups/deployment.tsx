@@ -11,10 +11,10 @@ import { Thing } from "../figures/kit/parts.tsx";
 import { colorOf, rateAt } from "../figures/kit/traffic.tsx";
 import { type FigureProps, nameOf, useView } from "../figures/kit/view.ts";
 import { imageTag, isStarting, shorten } from "../stage/model/pods.ts";
-import { DeploymentBoard } from "./deployment-board.tsx";
+import { Controller, DeploymentBoard } from "./deployment-board.tsx";
 import * as model from "./deployment-model.ts";
 import styles from "./deployment.module.css";
-import { Building, Floor, Ground, NewBadge, PodCube, Signpost } from "./kit/art.tsx";
+import { Building, DeletedCube, Floor, Ground, NewBadge, PodCube, Signpost } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
 import { Lever } from "./kit/lever.tsx";
 import { Office } from "./kit/office.tsx";
@@ -26,10 +26,22 @@ export const isCloseUp = true;
 const OPTIONS = ["customers", "lever", "loop", "replicasets", "rollout", "stored", "suffixes", "versions"];
 /** More pods than this don't fit on a phone's floor. */
 const FLOOR_PODS_MAX = 3;
+/** More deleted pods would push the living ones off their floors. */
+const DELETED_MAX = 2;
 const LEVELS = { unwatched: "bad", lost: "bad", stuck: "bad", short: "warn" } as const;
 
+/** Return the pods that were deleted last. Another count or image starts over. */
+function useDeleted({ key, row, want, members }: model.Census): model.Member[] {
+  const pods = useView().store.table("pod");
+  const memory = useMemo(() => ({ last: members, deleted: [] as model.Member[] }), [key, want, String(row?.images)]);
+  const deleted = memory.last.filter((pod) => pod.workload === key && !pods[pod.key]);
+  if (deleted.length) memory.deleted = deleted;
+  memory.last = members;
+  return memory.deleted.filter((pod) => !pods[pod.key]);
+}
+
 export default function DeploymentCloseUp({ words }: FigureProps): VNode {
-  const { store, explains } = useView();
+  const { store, explains, close } = useView();
   const { hasDetails } = store;
   const subject = subjectOf(words);
   const has = (option: string) => words.includes(option);
@@ -39,6 +51,7 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
   const { row, members } = census;
   const opened = useMemo(() => row, [key, Boolean(row)]);
   const gap = subject && explains ? model.gapOf(store, census) : undefined;
+  const deleted = useDeleted(census).slice(0, Math.min(gap?.made.length ?? 0, DELETED_MAX));
   const claim = model.claimOf(census, explains, gap);
   // Versions only matter once there's more than one.
   const hasPlates = !subject || hasDetails || census.old > 0 || String(row?.images) !== String(opened?.images);
@@ -130,6 +143,14 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
               office={nodes.length === 1 ? nodes[0] : many("{n} worker", "{n} workers", nodes.length)}
             >
               {here.map(stall)}
+              {deleted
+                .filter(({ node }) => nodes.includes(node))
+                .map((pod) => (
+                  <div key={pod.key} class={styles.stall} data-former>
+                    <DeletedCube color={appColor(store, pod)} />
+                    <span>{t("deleted")}</span>
+                  </div>
+                ))}
             </Floor>
           ))}
         </Building>
@@ -137,13 +158,9 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
           <DeploymentBoard
             census={census}
             gap={gap}
+            open={close && ((target) => store.openCloseUp(target))}
             color={appColor(store, { ns: key.split("/")[0], app: census.name, system: row?.system })}
-            shows={{
-              controller: has("loop"),
-              replicaSets: has("replicasets") || hasDetails,
-              rollout: has("rollout"),
-              details: hasDetails,
-            }}
+            shows={{ replicaSets: has("replicasets") || hasDetails, rollout: has("rollout"), details: hasDetails }}
           />
           {waiting.some(({ unfit }) => unfit) && (
             <Thing names={["queue"]} class={styles.queue}>
@@ -151,7 +168,10 @@ export default function DeploymentCloseUp({ words }: FigureProps): VNode {
               {model.stacksOf(waiting, 1).map(stall)}
             </Thing>
           )}
-          <b data-term="control-plane">{t("Control plane")}</b>
+          <div class={styles.staff}>
+            {row && (subject || has("loop")) && <Controller census={census} />}
+            <b data-term="control-plane">{t("Control plane")}</b>
+          </div>
         </Office>
       </Roads>
     </Frame>

@@ -93,7 +93,12 @@ export function Destination({ service, index, hasPorts, isChosen }: DestinationP
       <Stop end={`front ${index}`} class={styles.front} />
       <Stop end={`lane ${index}`} class={styles.end} />
       {(count > 0 || pods.length > 0) && (
-        <Thing names={[`pod/${nameOf(service)}`]} class={styles.pods} label={t("Ready pods: {n}", { n: count })}>
+        <Thing
+          names={[`pod/${nameOf(service)}`]}
+          class={styles.pods}
+          label={t("Ready pods: {n}", { n: count })}
+          data-count={count > 1 ? `×${count}` : undefined}
+        >
           {placesOf(count).map((place) => (
             <span key={place}>
               <Cube

@@ -34,8 +34,6 @@ const OPTIONS = ["plain", "ports", "nginx", "later", "tested"];
 const STRIPES = 9;
 /** With more of the controller's pods than this, one cube stands for all of them. */
 const CONTROLLERS_MAX = 2;
-/** With more rows than this, a phone has no room for the pods below each Service. */
-const ROOMY_ROWS_MAX = 2;
 const VERDICTS: Partial<Record<Verdict, () => string>> = { shorter: () => t("shorter"), newer: () => t("newer") };
 
 const idOf = ({ ingress, host, path }: Rule): string => `${ingress} ${host}${path}`;
@@ -73,6 +71,7 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
   );
   const shows = {
     ports: store.hasDetails || words.includes("ports"),
+    prefixes: !words.includes("plain"),
     rates: !words.includes("plain") && (store.hasDetails || !visit),
   };
   const hasController = !words.includes("plain") || door.isDown;
@@ -122,7 +121,6 @@ export default function IngressCloseUp({ words }: FigureProps): VNode {
             "--others": (call || aside ? 3 : 0) + 1.4 * byHost(rules).length,
           }}
           data-anchor="rules"
-          data-crowded={rules.length + unrouted.length > ROOMY_ROWS_MAX || undefined}
           data-down={door.isDown || undefined}
           data-staffed={hasController || undefined}
           data-alone={Boolean(aside) || undefined}
@@ -218,7 +216,7 @@ interface RuleProps {
   rule: Rule;
   index: number;
   door: Door;
-  shows: { ports: boolean; rates: boolean };
+  shows: Record<"ports" | "prefixes" | "rates", boolean>;
   /** Makes it the rule that the lever changes. Otherwise, selecting it opens its Ingress's card. */
   onSelect?(): void;
 }
@@ -245,8 +243,8 @@ function RuleRow({ rule, index, door, shows, onSelect }: RuleProps): VNode {
         <b>{wrappable(rule.path)}</b>
         <i aria-hidden="true">{rule.path_type !== "Exact" && rest}</i>
       </code>
-      {/* The shape of the path's end says it for the rules that the lever doesn't change. */}
-      {(!onSelect || store.hasDetails || rule.path_type !== "Prefix") && (
+      {/* The shape of the path's end says Prefix in a plain picture, and for the rules that the lever doesn't change. */}
+      {(rule.path_type !== "Prefix" || store.hasDetails || (shows.prefixes && !onSelect)) && (
         <span data-path-type>{wrappable(rule.path_type)}</span>
       )}
       {note && <em>{note}</em>}

@@ -110,7 +110,9 @@ export function OpenCube({ open, parts, call, isCrowded, isNew }: OpenCubeProps)
           )}
         </Thing>
       </Thing>
-      {parts.tickets && <Tickets count={Math.max(0, ...Object.values(store.table("counters")[key] ?? {}))} />}
+      {parts.tickets && containers.some(({ name }) => name === "tickets") && (
+        <Tickets count={store.table("counters")[key]?.tickets ?? 0} />
+      )}
       <Stop end={`${key} lane`} class={styles.lane} />
     </div>
   );

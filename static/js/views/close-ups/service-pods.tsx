@@ -8,7 +8,7 @@ import { RATE_MIN, t } from "../../words.js";
 import type { SentRequest } from "../figures/browser-tab.ts";
 import type { Rate } from "../figures/kit/traffic.tsx";
 import { type KeyedPod, nameOf, useView } from "../figures/kit/view.ts";
-import { Cube, NewBadge, PodCube, Tag } from "./kit/art.tsx";
+import { Cube, DeletedCube, NewBadge, PodCube, Tag } from "./kit/art.tsx";
 import { Stop } from "./kit/roads.tsx";
 import { cubesOf, type Group, isNamedAfter, type Labels, missesPort } from "./service-model.ts";
 import { UNLISTED } from "./service-roads.ts";
@@ -101,7 +101,7 @@ export function Pods({ group, service, shows, rate, isInLesson, isNew, isRepeate
 export const FormerPod = ({ pod }: { pod: KeyedPod }): VNode => (
   <div class={styles.pods} data-former>
     <span>
-      <Cube status="ghost" color={appColor(useView().store, pod)} />
+      <DeletedCube color={appColor(useView().store, pod)} />
       <Stop end={`below ${pod.key}`} />
     </span>
     <div>

@@ -15,7 +15,7 @@ export const UNLISTED = "unlisted";
 const ENTRY = [STREET, "fork"];
 const wayTo = (key: string): string[] => [`below ${key}`, key];
 
-/** Requests fail at the pods that can't serve them, or else at all of them alike. */
+/** Requests fail at the pods that can't serve them, or else at all of them alike. Without a `rate`, they come from the calling pod. */
 export function roadsFromInside(
   row: ServiceRow | undefined,
   groups: Group[],
@@ -39,7 +39,13 @@ export function roadsFromInside(
   };
   const [broken, working] = [true, false].map((kind) => ends.filter(({ isBroken }) => isBroken === kind));
   return [
-    { stops: ENTRY, color, isClosed: !row, rate: ends.length ? 0 : errors, fails: true },
+    {
+      stops: rate ? ENTRY : ["calling pod", "fork"],
+      color,
+      isClosed: !row,
+      rate: ends.length ? 0 : errors,
+      fails: true,
+    },
     ...groups
       .filter(({ verdict }) => verdict === "unready")
       .map(({ pods: [pod] }) => ({ stops: ["fork", `below ${pod.key}`], color, isClosed: true })),

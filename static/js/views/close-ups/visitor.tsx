@@ -6,7 +6,7 @@ import { isFailure, type Tab } from "../../browser/tab.js";
 import { CONNECTION_ERRORS } from "../../cluster/request-errors.ts";
 import type { Tables } from "../../core/rows.ts";
 import { t } from "../../words.js";
-import { isAwaited, type Page, parseUrl, titleOf, useTab } from "../figures/browser-tab.ts";
+import { isAwaited, type Page, parseUrl, useTab } from "../figures/browser-tab.ts";
 import { Glyph } from "../figures/kit/glyph.tsx";
 import { Thing } from "../figures/kit/parts.tsx";
 import { type Level, nameOf, useView } from "../figures/kit/view.ts";
@@ -54,16 +54,18 @@ export function useVisit(wanted: string | undefined, words: string[]): Visit | n
   return { address, url: isWaiting ? null : parseUrl(address), page, outcome, tab, isStale };
 }
 
-/** A page's title says which app responded. */
-function describePage(store: Tables, page: Page | null, hasTitle: boolean): Outcome {
+/** It may be the wrong app that responds, so this doesn't look like a success. */
+const respondedBy = (name: string): Outcome => ({ text: t("{name} responded", { name }), level: "" });
+
+function describePage(store: Tables, page: Page | null, namesApp: boolean): Outcome {
   if (!page) return { text: "…", level: "" };
   if (page.error) return { text: t("This address can’t be opened"), level: "bad" };
   if (page.certificate) return { text: t("Not secure"), level: "warn" };
   const { code, phrase, trouble } = page.result!;
   if (!code) return { text: CONNECTION_ERRORS[trouble]?.() ?? t("This page isn’t working"), level: "bad" };
-  return isFailure(page)
-    ? { text: `${code} ${phrase}`, level: "bad" }
-    : { text: `${code} ${(hasTitle && titleOf(store, page)) || phrase}`, level: "ok" };
+  if (isFailure(page)) return { text: `${code} ${phrase}`, level: "bad" };
+  const name = namesApp && store.table("pod")[page.responder?.key ?? ""]?.app;
+  return name ? respondedBy(name) : { text: `${code} ${phrase}`, level: "ok" };
 }
 
 /** A recording can't load a page, but its tables say how the customers' requests were doing. */
@@ -72,14 +74,14 @@ function describeRoute(store: Tables, address: string): Outcome {
   if (!route?.rps) return { text: "", level: "" };
   if (route.ok + route.slow === 0) return { text: t("This page isn’t working"), level: "bad" };
   if (Object.values(route.failed).some(Boolean)) return { text: t("The page only loads sometimes"), level: "warn" };
-  // It may be the wrong app that responds, so this doesn't look like a success.
-  return { text: t("{name} responded", { name: nameOf(route.service) }), level: "" };
+  return respondedBy(nameOf(route.service));
 }
 
 /** `marked` is the start of the address that a rule matches. */
 export function Visitor({ visit, marked = "", color }: { visit: Visit; marked?: string; color?: string }): VNode {
-  const { address, url, outcome, tab, isStale } = visit;
+  const { address, url, page, outcome, tab, isStale } = visit;
   const [draft, setDraft] = useState<string | null>(null);
+  const isUpset = outcome.level === "bad" || outcome.level === "warn";
   const shown = address.replace("http://", "");
   const end = marked && shown.includes(marked) ? shown.indexOf(marked) + marked.length : 0;
 
@@ -98,14 +100,12 @@ export function Visitor({ visit, marked = "", color }: { visit: Visit; marked?: 
       isBusy={Boolean(tab && (tab.isLoading || isStale))}
       figure={
         <span class={styles.customer} data-end="customer">
-          <Customer isUpset={outcome.level === "bad" || outcome.level === "warn"} color={color} />
+          <Customer isUpset={isUpset} color={color} />
         </span>
       }
     >
       <form class={styles.address} onSubmit={onSubmit} data-address>
-        {outcome.level === "ok" && address.startsWith("https:") && (
-          <Glyph name="locked" label={t("Secure connection")} />
-        )}
+        {page && !isUpset && address.startsWith("https:") && <Glyph name="locked" label={t("Secure connection")} />}
         <code aria-hidden={Boolean(tab)}>
           {end > 0 && <mark>{shown.slice(0, end)}</mark>}
           <wbr />

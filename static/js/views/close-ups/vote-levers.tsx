@@ -47,6 +47,12 @@ export function Cable({ vote }: { vote: Vote }): VNode {
   const toggle = actions?.toggleCable ?? (lab && (() => pull(lab)));
   return (
     <div class={styles.cable} style={{ "--left": vote.sides[0].length }} data-cut={vote.isCut || undefined}>
+      {vote.isCut && (
+        <svg viewBox="0 0 34 20" aria-hidden="true">
+          <path d="M1.5 10q5 0 6.5 6M32.5 10q-5 0-6.5 6" />
+          <path d="M20 0l-9 11h5l-2 9 9-12h-5z" />
+        </svg>
+      )}
       {toggle ? (
         <button type="button" class={styles.push} data-card="cable" data-command={line.split("\n")[0]} onClick={toggle}>
           {vote.isCut ? t("Repair the cable") : t("Cut the cable")}

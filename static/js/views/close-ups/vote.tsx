@@ -5,12 +5,12 @@ import { appColor } from "../../cluster/color.ts";
 import { unbrokenFlags } from "../../cluster/flags.ts";
 import { namesOf } from "../../cluster/inventory.ts";
 import { many, t } from "../../words.js";
+import { Thing } from "../figures/kit/parts.tsx";
 import { healthAt } from "../figures/kit/traffic.tsx";
 import { type FigureProps, podsOf, useView } from "../figures/kit/view.ts";
 import { sitesOf } from "../stage/model/votes.ts";
 import { Board, Building, Floor, PodCube } from "./kit/art.tsx";
 import { Frame } from "./kit/frame.tsx";
-import { Office } from "./kit/office.tsx";
 import { type Road, Roads, Stop, STREET } from "./kit/roads.tsx";
 import { useLevers } from "./kit/lever.tsx";
 import { subjectOf } from "./subjects.ts";
@@ -51,10 +51,10 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
     >
       <div class={styles.scene}>
         {!hasBuildings && <Shop isBlocked={vote.claim.level === "bad"} />}
-        <Office
+        <Thing
           names={["control-plane"]}
           class={styles.office}
-          isBlocked={vote.claim.level === "bad"}
+          data-blocked={vote.claim.level === "bad" || undefined}
           data-part="plane"
         >
           <div class={styles.desk}>
@@ -93,7 +93,7 @@ export default function VoteCloseUp({ words }: FigureProps): VNode {
             )}
             {vote.sides.length > 1 && (isWhole || shows("buildings")) && <Cable vote={vote} />}
           </div>
-        </Office>
+        </Thing>
       </div>
     </Frame>
   );

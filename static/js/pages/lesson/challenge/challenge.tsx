@@ -44,7 +44,9 @@ export function ChallengeText({ player }: { player: Player }): VNode {
       {sentence(tradeoff ? written(tradeoff.invitation) : title)}
       {tradeoff && <Costs tradeoff={tradeoff} isImproving />}
       {text.map((each) => (
-        <p class={styles.brief} data-spoken={challenge.tests ? "" : undefined}>{written(each)}</p>
+        <p class={styles.brief} data-spoken={challenge.tests ? "" : undefined}>
+          {written(each)}
+        </p>
       ))}
       <Goals player={player} />
       {!isTesting && <Outcome player={player} />}

@@ -52,6 +52,9 @@ export function PodCube({ pod, ...rest }: CubeProps & { pod: KeyedPod }): VNode 
   );
 }
 
+/** A pod that has been deleted, and stays for comparison. */
+export const DeletedCube = (props: CubeProps): VNode => <Cube {...props} status="ghost" data-deleted />;
+
 /** Marks a pod that has just been created. */
 export const NewBadge = (): VNode => <span class={styles.new}>{t("new")}</span>;
 

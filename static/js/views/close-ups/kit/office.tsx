@@ -5,6 +5,4 @@ import { classes } from "../../../cluster/box.tsx";
 import { Thing, type ThingProps } from "../../figures/kit/parts.tsx";
 import styles from "./office.module.css";
 
-export const Office = ({ isBlocked, ...rest }: ThingProps & { isBlocked?: boolean }): VNode => (
-  <Thing {...rest} class={classes(styles.office, rest.class)} data-blocked={isBlocked || undefined} />
-);
+export const Office = (props: ThingProps): VNode => <Thing {...props} class={classes(styles.office, props.class)} />;
