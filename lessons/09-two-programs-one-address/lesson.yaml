@@ -75,7 +75,7 @@ controls:
   callee:
     kind: choice
     value: >-
-      [object("ConfigMap", "tickets").data.page].map(a, pods("raffle").exists(p, p.ip == a) ? "ip" : a)[0]
+      [object("ConfigMap", "tickets").data.page].map(a, a != "" && pods("raffle").exists(p, p.ip == a) ? "ip" : a)[0]
     runs:
       localhost:
         - >-

@@ -45,3 +45,6 @@ def test_a_deployment_follows_its_count_and_its_image(visit: Visit) -> None:
     visitor.advance_until(close_up.get_by_text("keeps 3 copies"), step_s=15)
     expect(close_up.locator("[data-kind=Pod] + [data-current]")).to_have_text(["1.5"] * 3)
     assert visitor.axe_violations() == []
+
+    close_up.get_by_role("button", name="cart:1.5").click()
+    expect(close_up).to_contain_text("Dockerfile")

@@ -136,7 +136,7 @@ export class Viewport {
   /** A close-up grows out of its thing, and the shop shrinks back around it. */
   #zoom(from: number, transformOrigin: string): void {
     this.element.firstElementChild?.animate(
-      { scale: [from, 1], opacity: [0, 1], transformOrigin: [transformOrigin, transformOrigin] },
+      { scale: [from, 1], opacity: [0.4, 1], transformOrigin: [transformOrigin, transformOrigin] },
       { duration: ZOOM_MS, easing: ZOOM_EASING },
     );
   }

@@ -53,7 +53,7 @@ INGRESS = {
     "lock/predict": ("[data-name=browser]", "Not opened yet"),
     "lock/after": ("[data-name=browser]", "Not secure"),
     "authority/after": ("[data-name=files]", "raffle.key"),
-    "secret/after": ("[data-name=browser]", "200"),
+    "secret/after": ("[data-name=browser]", "page responded"),
 }
 
 

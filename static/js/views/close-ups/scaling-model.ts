@@ -11,7 +11,7 @@ const REQUEST_METRICS = ["http_requests_per_second", "requests-per-second"];
 export const TOLERANCE = 0.1;
 
 /** What the switch creates. A small app may grow to `max` pods, and a larger one may double. */
-const NEW_AUTOSCALER = { cpu: 70, memory: 60, min: 2, max: 10 };
+const NEW_AUTOSCALER = { cpu: 70, memory: 50, min: 2, max: 10 };
 
 export interface Scaling {
   /** The workload's "namespace/Kind/name". */
