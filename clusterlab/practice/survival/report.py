@@ -6,6 +6,7 @@ from django.utils.translation import get_language, gettext
 
 from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of, find_budget
 from clusterlab.content.tasks.schema import WEEK
+from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.content.tasks.survival import measure_cost
 from clusterlab.content.variants import fill
 from clusterlab.content.week import dials
@@ -45,13 +46,22 @@ def describe_preview(level: LevelTry, disaster: Disaster) -> Json:
     """Return the one trial that's most like a disaster, with its recording and the shop's cost."""
     if (trial := level.run_first_trial(disaster)) is None:
         return {"trials": []}
-    budget, playback = find_budget(level.task.definition), level.replay(trial)
-    has_failed = trial.result.status == FAILED
-    return playback.describe() | {
-        "trials": [_describe_trial(trial) | {"is_played": True}],
-        "detail": describe_symptom(trial) if has_failed else _excuse([trial], disaster),
-        "cost": budget and measure_cost(level.survival.prepared[0], budget[1].unit),
+    played = [_describe_trial(trial) | {"is_played": True}]
+    return level.replay(trial).describe() | {"trials": played} | _describe_run(level, trial)
+
+
+def _describe_run(level: LevelTry, trial: Trial) -> Json:
+    """Return what a day's workbench needs besides a recording: the shop, its cost, and the reason for any losses."""
+    if level.task.source != WEEK:
+        return {}
+    start, budget = level.survival.prepared[0], find_budget(level.task.definition)
+    has_failed, own = trial.result.status == FAILED, Disaster(kind=trial.failure.group)
+    run = {
+        "shop": start.thaw().world.outside.files.get(SHOP_FILE, ""),
+        "detail": describe_symptom(trial) if has_failed else _excuse([trial], own),
+        "cost": budget and measure_cost(start, budget[1].unit),
     }
+    return {"run": run}
 
 
 def describe_progress(level: LevelTry, first: Trial, is_protected: bool) -> Iterator[Json]:
@@ -114,7 +124,8 @@ def _record(level: LevelTry, trial: Trial, is_protected: bool, has_setup: bool =
     if is_protected:
         recordings = {name: each.without(CAUSE_TABLES) for name, each in recordings.items()}
     captions = {"demand": words(overload) if overload else "", "beats": list(_list_beats(playback))}
-    return playback.describe() | recordings | captions
+    run = {} if is_protected else _describe_run(level, trial)
+    return playback.describe() | recordings | captions | run
 
 
 def _stamp_of(failure: Failure) -> str:

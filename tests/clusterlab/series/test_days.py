@@ -176,7 +176,18 @@ def test_a_preview_equals_the_same_trial_in_the_full_test(name, piece, apps, sto
         first["recording"],
         first["trials"],
     )
-    assert preview["cost"] == verdict["cost"]
+    assert preview["run"] == first["run"] and preview["run"]["cost"] == verdict["cost"]
+
+
+def test_a_days_opening_is_the_preview_of_the_mornings_shop():
+    learner = Candidate(day="tuesday").open()
+    opening = fetch(learner, do="opening")
+
+    preview = fetch(
+        learner, do="preview", shop=opening["run"]["shop"], disaster=opening["disaster"]
+    )
+
+    assert (preview["recording"], preview["run"]) == (opening["recording"], opening["run"])
 
 
 def test_learners_with_the_same_shop_share_a_preview_which_waits_until_someone_needs_it():

@@ -10,22 +10,18 @@ import { report } from "../../workspace/tools.tsx";
 import type { Pieces } from "./pieces.ts";
 import type { DialValue, Disaster, Preview, TrialResult } from "./types.ts";
 
-export interface Run {
-  shop: string;
+export interface Run extends NonNullable<Preview["run"]> {
   trial: TrialResult;
-  /** Why it failed, or else why its failed requests don't count. */
-  detail: string;
-  cost: number | null;
   moments: Moment[];
   lengthMs: number;
   decisiveMs: number;
 }
 
-function toRun(shop: string, { recording, trials: [trial], detail, cost, decisive_ms }: Preview): Run | null {
-  if (!recording) return null;
-  const moments = foldFrames(recording.frames);
+function toRun({ recording, trials, run, decisive_ms }: Preview): Run | null {
+  if (!recording || !run) return null;
+  const [moments, trial] = [foldFrames(recording.frames), trials.find((each) => each.is_played)!];
   const lengthMs = moments.at(-1)!.at - moments[0].at;
-  return { shop, trial, detail, cost, moments, lengthMs, decisiveMs: Math.min(decisive_ms!, lengthMs) };
+  return { ...run, trial, moments, lengthMs, decisiveMs: Math.min(decisive_ms!, lengthMs) };
 }
 
 export class Bench {
@@ -71,6 +67,13 @@ export class Bench {
     return moments?.findLast(({ at }) => at <= moments[0].at + this.atMs);
   }
 
+  /** Work on a disaster. A trial of it that was just played needn't be run again. */
+  hold({ failure, kind, app }: Disaster, played?: Preview): void {
+    const [disaster, run] = [{ failure, kind, app }, played && toRun(played)];
+    if (run?.trial.id === failure) this.#runs.set(keyOf(disaster, run.shop), run);
+    this.disaster = disaster;
+  }
+
   scrub(atMs: number): void {
     this.atMs = atMs;
     this.onMove();
@@ -94,7 +97,7 @@ export class Bench {
   #replace(run: Run | null, isWaiting: boolean): void {
     const last = this.run ?? this.ghost;
     batch(() => {
-      this.ghost = last?.trial.kind === this.disaster!.kind && last !== run ? last : null;
+      this.ghost = last?.trial.kind === this.disaster!.kind && last.shop !== run?.shop ? last : null;
       [this.run, this.isWaiting] = [run, isWaiting];
       if (!run) return;
       // Staying at one moment shows what the dial changed, unless the trouble has moved.
@@ -114,7 +117,7 @@ export class Bench {
     const key = keyOf(disaster, shop);
     if (this.#runs.has(key)) return;
     const preview = await sendAndWait<Preview>(this.url, { do: "preview", disaster, shop, is_ahead: isAhead });
-    if (!this.#runs.has(key)) this.#runs.set(key, toRun(shop, preview));
+    if (!this.#runs.has(key)) this.#runs.set(key, toRun(preview));
   }
 }
 

@@ -321,9 +321,7 @@ export class Level implements Narrator {
   }
 
   #holdToday(): void {
-    if (!this.data.day || !this.pieces.all.length || !this.#opening) return;
-    const { failure, kind, app } = this.#opening.disaster!;
-    this.#bench.disaster = { failure, kind, app };
+    if (this.#opening?.run) this.#bench.hold(this.#opening.disaster!, this.#opening);
   }
 
   #open(guess: string | null = null, request = this.#openingRequest): void {
@@ -365,7 +363,7 @@ export class Level implements Narrator {
       this.#latest = report ?? this.#latest;
       const { id: failure, kind, app } = show.played;
       // The trial that lost is the one to work on, even if it's an earlier day's.
-      if (report?.outcome === "lost" && this.#bench.disaster) this.#bench.disaster = { failure, kind, app };
+      if (report?.outcome === "lost" && show.recorded.run) this.#bench.hold({ failure, kind, app }, show.recorded);
       if (report?.outcome !== "won") return;
       this.#holdToday();
       const { shop } = report;

@@ -15,6 +15,8 @@ export type Part = Report | { stamp: string; is_survived: boolean };
 export class Show {
   @tracked accessor trial!: Trial;
   @tracked accessor played!: TrialResult;
+  /** The part that has the played trial's recording. */
+  recorded!: Report | FirstPart;
   /** Whether the first trial has made way for a worse one. */
   @tracked accessor isSecond = false;
   @tracked accessor #report: Report | null = null;
@@ -68,6 +70,7 @@ export class Show {
   }
 
   #play(recorded: Report | FirstPart): void {
+    this.recorded = recorded;
     this.played = recorded.trials.find((each) => each.is_played)!;
     // A day's first dead worker is the learner's first look at rescheduling.
     const showsRepair = "disaster" in recorded && recorded.beats?.length === 1 && this.played.strikes === "node";

@@ -90,25 +90,23 @@ export interface Disaster {
 /** One trial of a shop. It has none if an app doesn't start. */
 export interface Preview extends Partial<RecordedTrial> {
   trials: TrialResult[];
-  detail: string;
-  cost: number | null;
+  /** Only a day's recordings have this. `detail` says why it failed, or else why its failed requests don't count. */
+  run?: { shop: string; detail: string; cost: number | null };
 }
 
 /** The first part of a try. */
-export interface FirstPart extends RecordedTrial {
-  trials: TrialResult[];
+export interface FirstPart extends Preview {
   stamps: Stamp[];
 }
 
 /** It has no recording if an app was down before any failure, or if its trial was the first part. */
-export interface Report extends Partial<RecordedTrial> {
+export interface Report extends Preview {
   /** Only an opening can be "survived". */
   outcome: "won" | "lost" | "over-budget" | "disallowed" | "survived";
   headline: string;
   detail: string;
   /** An overloaded app's traffic, and what a pod can serve. */
   demand?: string;
-  trials: TrialResult[];
   /** The rest of the opening's and a try's fields differ. */
   disaster?: Disaster & { victims: string[]; worst_loss: number };
   moment?: [number, number];
