@@ -4,11 +4,7 @@
 
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { register } from "node:module";
-import { isMainThread } from "node:worker_threads";
-
-// Node loads this file a second time, in the thread that runs the hook.
-if (isMainThread) register(import.meta.url);
+import { createRequire, registerHooks } from "node:module";
 
 const CACHE = new URL("../../.pytest_cache/typescript/", import.meta.url);
 const OPTIONS = { target: "es2022", jsx: "automatic", jsxImportSource: "preact" };
@@ -16,12 +12,11 @@ const COMPILER = readFileSync(new URL("../../node_modules/esbuild/package.json",
 
 const asModule = (source) => ({ format: "module", source, shortCircuit: true });
 
-async function compile(source, loader) {
+function compile(source, loader) {
   const inputs = JSON.stringify([COMPILER, OPTIONS, loader, source]);
   const cached = new URL(createHash("sha256").update(inputs).digest("hex"), CACHE);
   if (existsSync(cached)) return readFileSync(cached, "utf8");
-  const { transform } = await import("esbuild");
-  const { code } = await transform(source, { loader, ...OPTIONS });
+  const { code } = createRequire(import.meta.url)("esbuild").transformSync(source, { loader, ...OPTIONS });
   // Other processes may be reading the cache, so a file only gets its name once it's complete.
   const partial = new URL(`${cached}.${process.pid}`);
   mkdirSync(CACHE, { recursive: true });
@@ -30,9 +25,11 @@ async function compile(source, loader) {
   return code;
 }
 
-export async function load(url, context, nextLoad) {
+function load(url, context, nextLoad) {
   const loader = url.split(".").at(-1);
   if (loader === "css") return asModule("export default new Proxy({}, { get: (_, name) => name });");
   if (loader !== "ts" && loader !== "tsx") return nextLoad(url, context);
-  return asModule(await compile(readFileSync(new URL(url), "utf8"), loader));
+  return asModule(compile(readFileSync(new URL(url), "utf8"), loader));
 }
+
+registerHooks({ load });
