@@ -9,7 +9,7 @@ import { withFacts } from "../../static/js/core/older-frames.ts";
 import { arrange } from "../../static/js/views/stage/arrangement.ts";
 import { buildScene } from "../../static/js/views/stage/model/build.ts";
 import { textAt } from "../../static/js/views/stage/model/scene.ts";
-import { flightPath } from "../../static/js/views/stage/motion/flights.ts";
+import { flightPath, listArrivals } from "../../static/js/views/stage/motion/flights.ts";
 import { Painter } from "../../static/js/views/stage/motion/painter.ts";
 import { figuresPerSecond, requestStreams } from "../../static/js/views/stage/motion/streams.ts";
 import { setupOfFigures } from "../../static/js/views/stage/presets.ts";
@@ -297,6 +297,14 @@ test("a worker's description names its zone while zones are drawn", () => {
   const zonesIn = ({ rows }) => rows.map(({ label }) => /Zone (\w)/.exec(label)?.[1]);
   assert.deepEqual(zonesIn(sceneOf(store, { setup: { ...WHOLE_LAB, namesZones: true } })), ["a", "a", "b"]);
   assert.deepEqual(zonesIn(sceneOf(store)), [undefined, undefined, undefined]);
+});
+
+test("a recording's new pods fly in as it plays, but not when it jumps or goes back", () => {
+  const instant = (at, ...pods) => ({ at, pods: Object.fromEntries(pods.map((each) => [each.name, each])) });
+  const [before, fresh] = [instant(NOW, SHOP[0]), pod("web-c", "worker-3", { created: NOW + 1_000 })];
+  assert.deepEqual(listArrivals(before, instant(NOW + 2_000, SHOP[0], fresh, pod("web-d", "", { created: NOW }))), ["web-c"]);
+  assert.deepEqual(listArrivals(before, instant(NOW + 300_000, SHOP[0], fresh)), []);
+  assert.deepEqual(listArrivals(instant(NOW + 300_000), instant(NOW + 2_000, fresh)), []);
 });
 
 test("three times the traffic is more than twice the crowd", () => {

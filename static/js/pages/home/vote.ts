@@ -34,10 +34,7 @@ const pop: Prompt = { label: t("Pop a pod"), act: popOne, hasPoppablePods: true 
 const prompts: Prompt[] = [
   unplug(1),
   // This one is skipped unless the leader went off.
-  {
-    headline: () => t("That was the leader. The other two elect a new one."),
-    until: hasLeader,
-  },
+  { headline: () => t("That was the leader. The other two elect a new one."), until: hasLeader },
   {
     ...pop,
     headline: () => t("One is off. Does a pod still come back?"),

@@ -151,9 +151,10 @@ export class Level implements Narrator {
         {isBuilding && pieces.all.length > 0 && (
           <Tray pieces={pieces} today={this.#todaysPiece} onOpen={() => this.#makeRoom()} />
         )}
-        {budget && ((isBuilding && !this.#win && !this.#bench.disaster) || show?.verdict?.outcome === "over-budget") && (
-          <BudgetMeter budget={budget} cost={cost} />
-        )}
+        {budget &&
+          ((isBuilding && !this.#win && !this.#bench.disaster) || show?.verdict?.outcome === "over-budget") && (
+            <BudgetMeter budget={budget} cost={cost} />
+          )}
         <div class={styles.tools}>
           {isBuilding && (
             <>
@@ -224,8 +225,7 @@ export class Level implements Narrator {
         ...(!day!.is_release && { select: this.#picker(Object.keys(day!.apps), (app) => this.#open(app)) }),
       };
     if (this.#phase === "opening") return { ...still, caption: caption("", data.goal) };
-    if (this.#win)
-      return { ...still, caption: caption("ok", this.#win.headline, day ? "" : this.#win.detail) };
+    if (this.#win) return { ...still, caption: caption("ok", this.#win.headline, day ? "" : this.#win.detail) };
     const hint = {
       label: t("Hint"),
       isBusy: attempt.pending.includes("hint"),

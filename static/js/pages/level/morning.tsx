@@ -22,7 +22,9 @@ export function Morning({ day, file, onGuess }: { day: Day; file: string; onGues
         />
       )}
       <div role="group" aria-labelledby="guess" hidden={day.is_release}>
-        <h2 id="guess" data-announce>{t("What will break?")}</h2>
+        <h2 id="guess" data-announce>
+          {t("What will break?")}
+        </h2>
         {Object.entries(day.apps).map(([app, purpose]) => (
           <button key={app} type="button" onClick={() => onGuess(app)}>
             {app} <small>{purpose}</small>

@@ -126,5 +126,7 @@ function listLines(text: string, { lines, dial_line }: Dial): Line[] {
   const all = text.split(/\r?\n/).map((line, index): Line => [index + 1, line]);
   const own = all.slice(lines![0] - 1, lines![1]);
   const name = own.find(([, line]) => line.startsWith("kind:")) ?? own[0];
-  return own.flatMap(([number, line]): Line[] => (number === name[0] || number === dial_line ? [[number, line.trim()]] : []));
+  return own.flatMap(([number, line]): Line[] =>
+    number === name[0] || number === dial_line ? [[number, line.trim()]] : [],
+  );
 }

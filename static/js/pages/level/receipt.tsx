@@ -21,14 +21,7 @@ interface Props {
   onReplay(): void;
 }
 
-export function Receipt({
-  data: { day, budget, lesson },
-  title,
-  file,
-  report,
-  opening,
-  onReplay,
-}: Props): VNode {
+export function Receipt({ data: { day, budget, lesson }, title, file, report, opening, onReplay }: Props): VNode {
   const { cost, excuse, saved } = report;
   const todays = report.trials.filter(({ kind }) => kind === (day?.name ?? opening?.disaster?.kind));
   const before = report.before ?? opening?.disaster?.worst_loss ?? 0;
@@ -67,7 +60,11 @@ export function Receipt({
         </p>
       )}
       {saved && saved.length > 0 && <Excerpt file={file} lines={saved} status={t("Saved from the cluster")} />}
-      {day && <p class={styles.takeaway} data-announce>{day.takeaway}</p>}
+      {day && (
+        <p class={styles.takeaway} data-announce>
+          {day.takeaway}
+        </p>
+      )}
       <footer>
         {day?.tomorrow && <b>{t("Tomorrow: {subject}", day.tomorrow)}</b>}
         {day?.night && (

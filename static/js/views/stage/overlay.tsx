@@ -15,7 +15,7 @@ import { has, type View } from "./view.ts";
 import { crossAt, type Ends, pathOf, rounded, routeWires } from "./wires.ts";
 
 /** A customer is about as tall as a floor's walkway, and never covers a pod's name. */
-const CUSTOMER_EM = { max: 2.3, share: 0.76 };
+const CUSTOMER_EM = { min: 1, max: 2.3, share: 0.76 };
 /** Where the traffic is one strip, the customers walk below a line of text. */
 const STREET_LABEL_EM = 1.35;
 
@@ -40,7 +40,7 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
   const customerEm = Math.min(
     CUSTOMER_EM.max,
     walkway ? CUSTOMER_EM.share * (walkway.bottom - walkway.top) : Infinity,
-    street ? street.bottom - street.top - STREET_LABEL_EM : Infinity,
+    street ? Math.max(CUSTOMER_EM.min, street.bottom - street.top - STREET_LABEL_EM) : Infinity,
   );
   const streams = [
     ...requestStreams(routes, isPlain),

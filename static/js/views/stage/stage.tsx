@@ -3,7 +3,7 @@
 // model/ decides what to show, CSS where it goes, and motion/ what moves.
 
 import type { ComponentChildren, VNode } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useRef } from "preact/hooks";
 import { prefersPlainPicture } from "../../core/plain-picture.ts";
 import { laptop } from "../../core/screen.ts";
 import { arrange, hasPlane, hasWorkers, type Size } from "./arrangement.ts";
@@ -12,7 +12,7 @@ import { CaptionView } from "./caption.tsx";
 import { useMeasurements } from "./measure.ts";
 import { buildScene } from "./model/build.ts";
 import type { Scene } from "./model/scene.ts";
-import { fly } from "./motion/flights.ts";
+import { useFlights } from "./motion/flights.ts";
 import { Overlay } from "./overlay.tsx";
 import { PlaneView } from "./plane.tsx";
 import styles from "./stage.module.css";
@@ -73,7 +73,7 @@ export function Stage(view: StageProps): VNode {
     arrangement,
     `${size.width} ${size.height} ${store.selection?.key} ${view.light} ${Boolean(controls)} ${Boolean(view.select)} ${contentsOf(scene)} ${scene.rows.flatMap(({ blocks }) => blocks.map(({ key }) => key))}`,
   );
-  useLayoutEffect(() => fly(root.current!, store.beat), [store.beat?.id]);
+  useFlights(root, store);
   const onFocusIn = useOneTabStop(root);
 
   return (
