@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection
 from copy import copy
-from functools import cached_property
+from functools import cached_property, partial
 
 from simulation.chaos import limits
 from simulation.chaos.apps import find_workload, is_live, pods_of, read_problems, wanted_pods
@@ -77,8 +77,13 @@ def open_copy(start: Snapshot, budgets: int = 1) -> Runner:
     return Runner(start.thaw(budgets * limits.CHAOS_EVENTS_MAX, budgets * limits.CHAOS_WORK_MAX))
 
 
+def _frame_outage(recorder: Recorder | None, earlier: int) -> None:
+    if recorder and earlier < FRAMED_OUTAGES:
+        recorder.take_extra_frame()
+
+
 class TrialRun:
-    """One failure in progress, in its own copy of a lab."""
+    """One failure in progress, in its own copy of a lab. If the runner is recording, that saves a replay."""
 
     def __init__(
         self,
@@ -107,22 +112,12 @@ class TrialRun:
         fork._stuck = dict(self._stuck)
         return fork
 
-    def record(self, topics: Collection[str]) -> Recorder:
-        """Record the trial while it runs, which saves replaying it."""
-        recorder = self.runner.record(topics)
-
-        def frame_outage(earlier: int) -> None:
-            if earlier < FRAMED_OUTAGES:
-                recorder.take_extra_frame()
-
-        self._monitor.on_outage = frame_outage
-        return recorder
-
     def run(self, on_played: Callable[[int], None] = lambda count: None) -> Result:
         """Run the remaining commands and judge every app. A command that fails unexpectedly means "not tested".
 
         on_played: gets the number of commands so far, for as long as they all succeed.
         """
+        self._monitor.on_outage = partial(_frame_outage, self.runner.recorder)
         try:
             return self._run(on_played)
         except TooMuchWork:

@@ -10,6 +10,9 @@ from simulation.scenarios.recording import Recorder
 from simulation.scenarios.runner import Runner, Snapshot
 from simulation.scenarios.script import is_wait
 
+Topics = Collection[str] | None
+"""The optional tables to record, or None for no recording."""
+
 
 class Watcher(Protocol):
     """Follows one trial."""
@@ -34,25 +37,27 @@ class TrialTree[W: Watcher]:
 
     def __init__(self, start: Snapshot, plan: Plan, create_watcher: Callable[[], W]) -> None:
         self._start, self._plan, self._create_watcher = start, plan, create_watcher
-        self._paused: dict[tuple[str, ...], tuple[TrialRun, W]] = {}
+        self._paused: dict[tuple[str, ...], tuple[TrialRun, W, Topics]] = {}
         """Trials that have only run a shared beginning, by their kind and those commands."""
 
-    def run(self, failure: Failure, topics: Collection[str] | None = None) -> Outcome[W]:
+    def run(self, failure: Failure, topics: Topics = None) -> Outcome[W]:
         """Run a failure. With `topics`, record it too."""
         shared = self._find_shared_commands(failure)
-        key, recorder = (failure.kind, *shared), None
-        if key in self._paused and topics is None:
-            trial, watcher = _fork(*self._paused[key], failure)
+        key, is_recorded = (failure.kind, *shared), topics is not None
+        paused = self._paused.get(key)
+        if paused and topics in (None, paused[2]):
+            trial, watcher = _fork(paused[0], paused[1], failure, is_recorded)
         else:
-            watcher = self._create_watcher()
-            trial = TrialRun(open_copy(self._start), self._plan.apps, failure, watcher.look)
-            recorder = None if topics is None else trial.record(topics)
+            runner, watcher = open_copy(self._start), self._create_watcher()
+            trial = TrialRun(runner, self._plan.apps, failure, watcher.look)
+            if topics is not None:
+                runner.record(topics)
 
         def keep_if_shared(played: int) -> None:
-            if played == len(shared) and key not in self._paused:
-                self._paused[key] = _fork(trial, watcher, failure)
+            if played == len(shared):
+                self._paused[key] = *_fork(trial, watcher, failure, is_recorded), topics
 
-        return Outcome(trial.run(keep_if_shared), watcher, recorder)
+        return Outcome(trial.run(keep_if_shared), watcher, trial.runner.recorder)
 
     def _find_shared_commands(self, failure: Failure) -> tuple[str, ...]:
         """Return the longest beginning that another failure has too. It ends in a wait, when no command is under way."""
@@ -68,7 +73,9 @@ def _count_shared(first: Failure, second: Failure) -> int:
     return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], pairs))
 
 
-def _fork[W: Watcher](trial: TrialRun, watcher: W, failure: Failure) -> tuple[TrialRun, W]:
-    runner = trial.runner.fork_with_limits()
+def _fork[W: Watcher](
+    trial: TrialRun, watcher: W, failure: Failure, is_recorded: bool
+) -> tuple[TrialRun, W]:
+    runner = trial.runner.fork_with_limits(is_recorded)
     watcher = watcher.fork(runner)
     return trial.fork(runner, failure, watcher.look), watcher

@@ -6,6 +6,7 @@ covers only what changed since the previous one, and gives the same result as a 
 """
 
 from collections.abc import Callable, Collection
+from copy import deepcopy
 from itertools import islice
 from typing import Any
 
@@ -79,6 +80,14 @@ class FrameFolder:
         self._last_message_id = 0
         self._read_version = (-1, -1)
         """The lab's move count and next ledger ID at the last delta. (-1, -1) forces a new read."""
+
+    def fork(self, lab: Lab) -> FrameFolder:
+        """Return a folder that carries on in a copy of the lab. Pods keep their slots, and the story its lines."""
+        fork = FrameFolder(lab)
+        fork.history, fork._story, fork._pods = deepcopy((self.history, self._story, self._pods))
+        fork._tables = self._tables
+        fork.subscribe(self._optional.topics)
+        return fork
 
     def subscribe(self, topics: Collection[str]) -> None:
         """Include exactly these topics' tables from the next read on, even if the lab doesn't change."""

@@ -1,6 +1,7 @@
 """Recordings of headless runs, which a page can play without a lab (static/js/workspace/replay/)."""
 
 from collections.abc import Collection
+from copy import copy
 
 import msgspec
 
@@ -49,6 +50,13 @@ class Recorder:
         self._recording = Recording()
         self._command_at = self.due = lab.now
         self.take_frame()
+
+    def fork(self, lab: Lab) -> Recorder:
+        """Return a recorder that has the same past, and carries on in a copy of the lab."""
+        fork = copy(self)
+        fork._lab, fork._folder, fork.journal = lab, self._folder.fork(lab), list(self.journal)
+        fork._recording = Recording(list(self._recording.frames), list(self._recording.commands))
+        return fork
 
     def take_frame(self) -> None:
         """Record what has changed since the previous frame."""

@@ -109,13 +109,13 @@ class Runner:
         self.marks: dict[str, Any] = {}
         """Named moments in the lab's past, which conditions can refer to."""
         self._start = Observer(lab.world, Watch()).watch
-        self._recorder: Recorder | None = None
+        self.recorder: Recorder | None = None
 
     def record(self, topics: Collection[str], moments: Collection[Instant] = ()) -> Recorder:
         """Start recording frames and commands. The lab must have a limit on its events."""
         assert isinstance(self.lab, _MeteredLab)
-        self._recorder = self.lab.recorder = Recorder(self.lab, topics, moments)
-        return self._recorder
+        self.recorder = self.lab.recorder = Recorder(self.lab, topics, moments)
+        return self.recorder
 
     def monitor(self, interval: Duration = SECOND) -> Monitor:
         """Start scraping the routes' errors and latency. The lab must have a limit on its events."""
@@ -129,7 +129,7 @@ class Runner:
         fork.marks = dict(self.marks)
         return fork
 
-    def fork_with_limits(self) -> Runner:
+    def fork_with_limits(self, keeps_recording: bool) -> Runner:
         """Return a runner that carries on in a copy of the lab, with the events and the work that are left."""
         assert isinstance(self.lab, _MeteredLab)
         lab = Snapshot.take_uncompressed(self.lab).thaw(self.lab.events_left)
@@ -137,6 +137,8 @@ class Runner:
         lab.meter = copy(self.lab.meter)
         fork = Runner(lab, self._find_files)
         fork.marks, fork._start = dict(self.marks), self._start
+        if keeps_recording and self.recorder:
+            fork.recorder = lab.recorder = self.recorder.fork(lab)
         return fork
 
     def play(
@@ -152,8 +154,8 @@ class Runner:
         results = []
         for line in lines:
             output: list[str] = []
-            if self._recorder:
-                self._recorder.note_command(line)
+            if self.recorder:
+                self.recorder.note_command(line)
             code = self.play(parse_script(line), output.append, observer)
             results.append((code, "\n".join(output)))
         return results

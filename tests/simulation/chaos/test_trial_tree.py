@@ -45,6 +45,22 @@ def test_a_forked_trial_equals_one_that_runs_from_the_start(during):
         assert witness.runner.lab.digest() == alone.runner.lab.digest()
 
 
+def test_a_forked_trial_has_the_same_recording():
+    gap = [
+        "kubectl scale deployment web --replicas=9",
+        "wait 20s",
+        "kubectl scale deployment web --replicas=5",
+    ]
+    start, planned = plan([*gap, *FAILING])
+    tree, (first, second, *_) = TrialTree(start, planned, Witness), planned.failures
+    tree.run(first, ["problems"])
+    _, witness, forked = tree.run(second, ["problems"])
+    alone = TrialTree(start, planned, Witness).run(second, ["problems"]).recorder
+
+    assert witness.earlier and forked.journal == alone.journal
+    assert fold(forked.finish()) == fold(alone.finish())
+
+
 def test_a_forked_trial_pays_for_the_events_before_the_fork(monkeypatch):
     start, planned = plan(CALM)
     first, second, *_ = planned.failures
