@@ -72,7 +72,8 @@ export function buildWorkers(
     ),
   );
   const zones = isLarge ? [] : zonesOf(view, rows);
-  for (const row of rows.filter(({ zone }) => zone && zones.length)) row.label += `, ${t("Zone {zone}", row)}`;
+  for (const row of rows.filter(({ zone }) => zone && zones.length))
+    row.label += `, ${t("Zone {zone}", { zone: row.zone })}`;
   if (zones.length) rows.sort((a, b) => Number(b.isMember) - Number(a.isMember) || a.zone.localeCompare(b.zone));
   const spares = machines.filter((name) => !isMemberName(name) && !store.table("machine")[name]);
   const capacity = Math.max(1, rows.at(-1)?.capacity ?? 0);

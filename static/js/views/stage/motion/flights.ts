@@ -1,7 +1,7 @@
 // A new pod leaves its slot for the scheduler, and then flies to its worker. The browser runs each flight by itself.
 
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { type Beat, isElection } from "../../../core/beats.ts";
+import { isElection } from "../../../core/beats.ts";
 import { prefersReducedMotion } from "../../../core/reduced-motion.ts";
 import type { PodRow } from "../../../core/rows.ts";
 import { rulerFor } from "../measure.ts";
