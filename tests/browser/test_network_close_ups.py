@@ -52,7 +52,10 @@ def test_a_customer_takes_a_bare_path_and_says_when_an_address_is_invalid(visit:
     address, outcome = page.get_by_role("textbox", name="Address"), page.locator("[data-page]")
     expect(outcome).to_have_text("cart responded")
 
-    for typed, result in (("/", "web responded"), ("ftp://shop.local", "This address can’t be opened")):
+    for typed, result in (
+        ("/", "web responded"),
+        ("ftp://shop.local", "This address can’t be opened"),
+    ):
         address.fill(typed)
         address.press("Enter")
         expect(outcome).to_have_text(result)
