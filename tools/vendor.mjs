@@ -19,6 +19,8 @@ JetBrains Mono, Copyright 2020 The JetBrains Mono Project Authors: SIL Open Font
 // Code is split by the set of scripts that use it. Apart from the others, the workspace's scripts need far fewer chunks.
 const isWorkspaceScript = (entry) => /\/pages\/(?!home\/|authoring\/|live-exam|plan\/|roster\/|console\/|projector\/|student\/|library\/|join\/)/.test(entry);
 const isAuthoringScript = (entry) => /\/pages\/(authoring|console)\//.test(entry);
+// Every visitor loads the home page, and Sunday night's close-ups would split its code into dozens of chunks.
+const isHomeScript = (entry) => /\/js\/(home|pages\/home\/main)\./.test(entry);
 // The painter also runs in a worker, the packages borrow nothing from the page, and a class's bar is added to other pages.
 const STANDALONE = /\/painter\.ts$|\/packages\/|\/class-bar\/student\./;
 const [LESSON_PAGE, LAB_PAGE] = ["lesson", "lab"].map((name) => `static/js/pages/${name}/main.tsx`);
@@ -154,7 +156,8 @@ const manifest = {
   scripts: {
     ...await bundlePages(wanted.scripts.filter(isWorkspaceScript), { mergesChunks: true }),
     ...await bundlePages(wanted.scripts.filter(isAuthoringScript)),
-    ...await bundlePages(wanted.scripts.filter((entry) => !isWorkspaceScript(entry) && !isAuthoringScript(entry))),
+    ...await bundlePages(wanted.scripts.filter(isHomeScript)),
+    ...await bundlePages(wanted.scripts.filter((entry) => ![isWorkspaceScript, isAuthoringScript, isHomeScript].some((is) => is(entry)))),
   },
 };
 await writeFile(`${FOLDER}/replay.json`, JSON.stringify(await bundleReplayPlayer(manifest.fonts)));

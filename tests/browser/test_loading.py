@@ -8,7 +8,7 @@ from tests.support.browser.visitor import Visit
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("name", PAGES)
+@pytest.mark.parametrize("name", [*PAGES, "home"])
 def test_a_first_visit_stays_within_the_budget(visit: Visit, name: str) -> None:
     # An English page loads the same files with a smaller catalog.
     sizes = first_load(visit("ko", panels="terminal"), name)

@@ -13,6 +13,12 @@ PAGES = ("lab", "lesson")
 LESSON = "a-node-dies"
 
 
+def _find_url(visitor: Visitor, name: str) -> str:
+    if name == "lesson":
+        return visitor.submit(f"/lesson/{LESSON}/start", play="1")
+    return visitor.create_lab() if name == "lab" else visitor.site.url
+
+
 def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
     """Open a page and touch nothing. Return each request's URL and compressed size, except for the fonts."""
     page = visitor.page
@@ -20,12 +26,8 @@ def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
     page.on("request", lambda request: requests.append(request))
     # The glossary is the last thing that a page asks for, after a delay.
     with page.expect_request("**/glossary/*"):
-        page.goto(
-            visitor.create_lab()
-            if name == "lab"
-            else visitor.submit(f"/lesson/{LESSON}/start", play="1")
-        )
-    page.locator("body:is(.lab, .player):not(.loading)").wait_for()
+        page.goto(_find_url(visitor, name))
+    page.locator("body:is(.lab, .player):not(.loading), #home-cluster [data-stage]").wait_for()
     sizes: list[tuple[str, int]] = []
     # A file that has just arrived may ask for another.
     while requests:

@@ -3,6 +3,7 @@
 import { namesOf } from "../../cluster/inventory.ts";
 import { isRunning } from "../../core/lab.ts";
 import { quorumOf } from "../../core/quorum.ts";
+import { phone } from "../../core/screen.ts";
 import { Camera } from "../../views/close-ups/camera.tsx";
 import { changeOf } from "../../views/stage/model/votes.ts";
 import { t } from "../../words.js";
@@ -75,7 +76,8 @@ const prompts: Prompt[] = [
 ];
 
 play(prompts, {
-  layers: [...SHOP_LAYERS, "members"],
+  // A phone has no room for the Deployments, and the headline counts the pods too.
+  layers: [...SHOP_LAYERS.filter((each) => each !== "deployments" || !phone.matches), "members"],
   drawInstead: () =>
     Boolean(shop.lab) &&
     camera.draw(shop.lab!, { explains: true, hasLevers: false, isFollowing: true, isRunning: isRunning(shop.store) }),
