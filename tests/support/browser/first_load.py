@@ -34,6 +34,8 @@ def first_load(visitor: Visitor, name: str) -> list[tuple[str, int]]:
         request = requests.pop(0)
         if not FONTS.search(request.url):
             sizes.append((request.url, request.sizes()["responseBodySize"]))
-        if not requests:
+        if not requests and name == "home":
+            page.wait_for_load_state("networkidle")
+        elif not requests:
             visitor.sync()
     return sizes

@@ -80,5 +80,11 @@ play(prompts, {
   layers: [...SHOP_LAYERS.filter((each) => each !== "deployments" || !phone.matches), "members"],
   drawInstead: () =>
     Boolean(shop.lab) &&
-    camera.draw(shop.lab!, { explains: true, hasLevers: false, isFollowing: true, isRunning: isRunning(shop.store) }),
+    camera.draw(shop.lab!, {
+      actions: null,
+      explains: true,
+      hasLevers: false,
+      isFollowing: true,
+      isRunning: isRunning(shop.store),
+    }),
 });
