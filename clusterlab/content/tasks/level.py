@@ -83,6 +83,16 @@ class LevelTry:
         trials = (self.survival.run_trial(e, TOPICS if will_play else None) for e in failures)
         return [each for each in trials if not each.result.why_not_tested]
 
+    def survives(self, group: str) -> bool:
+        """Return whether some of a group's failures can be tested, and none is lost. Stop at the first loss."""
+        is_tested = False
+        for failure in self.list_failures(group):
+            for trial in self.run_trials([failure]):
+                if trial.result.status == FAILED:
+                    return False
+                is_tested = True
+        return is_tested
+
     def list_failures(self, group: str = "") -> list[Failure]:
         """Return the planned failures, or those of one group."""
         return [each for each in self.survival.prepared[1].failures if group in ("", each.group)]

@@ -37,8 +37,7 @@ def find_dial_to_blame(level: LevelTry, lost: Trial) -> tuple[str, list[str]] | 
         lab = reopen(task, level.start.genesis, turn_dial(shop, piece, values))
         other = lab and LevelTry(task, level.start, lab)
         # The pods may be on other nodes now, so one node's failure could miss them.
-        trials = other.run_trials(other.list_failures(group)) if other else []
-        if trials and all(each.result.status != FAILED for each in trials):
+        if other and other.survives(group):
             failed = [e.name for e in lost.apps if lost.result.cells[e.key].status == FAILED]
             return piece, [app for app in values if app in failed] or list(values)
     return None
