@@ -157,7 +157,7 @@ def test_a_second_pod_that_only_fit_beside_the_first_gets_advice_without_yaml():
     assert "didn’t recover" in results[0]["detail"]
     for each in results[:2]:
         assert each["hint"]["advice"].startswith(
-            "Add a pay pod, which starts on another worker. If"
+            "Add another pay pod, which starts on another worker. If"
         )
     assert results[2]["outcome"] == "won"
 
