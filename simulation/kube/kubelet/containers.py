@@ -27,7 +27,6 @@ from simulation.kube.kubelet.pod_state import (
     ProgramResult,
     clear_start_failure,
     effective_spec,
-    is_sidecar,
     phase_of,
     spec_of,
 )
@@ -43,7 +42,7 @@ from simulation.kube.kubelet.status.status_manager import (
 from simulation.kube.kubelet.volumes import filesystem, mount_errors, setup_retry
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.rules.container_process import infer_process, memory_budget
-from simulation.kube.rules.pods import TERMINAL_PHASES
+from simulation.kube.rules.pods import TERMINAL_PHASES, is_sidecar
 from simulation.kube.store.events import Recurrence
 
 

@@ -14,7 +14,6 @@ from simulation.kube.kubelet.pod_state import (
     PodRun,
     ProgramResult,
     effective_spec,
-    is_sidecar,
     spec_of,
 )
 from simulation.kube.kubelet.programs import apps, described, permissions, scripts, startup_errors
@@ -23,6 +22,7 @@ from simulation.kube.kubelet.programs.script_hosts import ExecHost
 from simulation.kube.kubelet.volumes import references
 from simulation.kube.objects.pod import Container
 from simulation.kube.rules.container_process import infer_process, is_mounted
+from simulation.kube.rules.pods import is_sidecar
 from simulation.machines.machine import process_key
 from simulation.shell.coreutils.exec_context import resolve_path
 from simulation.shell.errors import NotSimulatedError

@@ -22,7 +22,6 @@ from simulation.kube.kubelet.pod_state import (
     KubeletState,
     PodRun,
     effective_spec,
-    is_sidecar,
     phase_of,
     spec_of,
 )
@@ -33,7 +32,7 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container, Pod, ResourceRequirements
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.pod_resources import RESIZABLE, with_container_resources
-from simulation.kube.rules.pods import TERMINAL_PHASES
+from simulation.kube.rules.pods import TERMINAL_PHASES, is_sidecar
 from simulation.kube.rules.resource_list import resizable_requests
 from simulation.machines.machine import process_key, processes_of
 

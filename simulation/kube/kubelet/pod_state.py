@@ -17,6 +17,7 @@ from simulation.kube.kubelet.resize_state import Resize
 from simulation.kube.limits import PULL_BACKOFF_MAX
 from simulation.kube.objects.pod import Container, EnvVar, Pod, PodStatus, ResourceRequirements
 from simulation.kube.rules import backoff
+from simulation.kube.rules.pods import is_sidecar
 from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
 
@@ -458,11 +459,6 @@ def _expand_command(container: Container) -> Container:
         for part in (container.command, container.args)
     )
     return msgspec.structs.replace(container, command=command, args=arguments)
-
-
-def is_sidecar(container: Container) -> bool:
-    """Return whether an init container is a sidecar, which keeps running next to the app."""
-    return container.restart_policy == "Always"
 
 
 def should_restart(policy: str, exit_code: int) -> bool:

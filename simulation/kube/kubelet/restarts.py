@@ -17,7 +17,6 @@ from simulation.kube.kubelet.pod_state import (
     crash_delay,
     increase_crash_backoff,
     is_pod_finished,
-    is_sidecar,
     owner_of,
     record_start_failure,
     should_restart,
@@ -28,6 +27,7 @@ from simulation.kube.kubelet.status.status_manager import record_event, sync_pod
 from simulation.kube.kubelet.termination_message import get_termination_message
 from simulation.kube.kubelet.volumes import refresh
 from simulation.kube.objects.pod import Container
+from simulation.kube.rules.pods import is_sidecar
 
 
 def on_container_exited(

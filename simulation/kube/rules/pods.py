@@ -81,13 +81,14 @@ def max_container_restarts(pod: Pod) -> int:
     return max((status.restart_count for status in pod.status.container_statuses), default=0)
 
 
+def is_sidecar(container: Container) -> bool:
+    """Return whether an init container is a sidecar, which keeps running next to the app."""
+    return container.restart_policy == "Always"
+
+
 def max_sidecar_restarts(pod: Pod) -> int:
     """Return the restarts of a pod's most restarted sidecar."""
-    sidecars = [
-        container.name
-        for container in pod.spec.init_containers
-        if container.restart_policy == "Always"
-    ]
+    sidecars = [container.name for container in pod.spec.init_containers if is_sidecar(container)]
     if not sidecars:
         return 0
     statuses = pod.status.init_container_statuses

@@ -11,6 +11,7 @@ from typing import Any
 from simulation.formats import quantities
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Pod, PodSpec
+from simulation.kube.rules.pods import is_sidecar
 
 ResourceAmounts = dict[str, Decimal]
 """The scheduler counts in integers: millicores and bytes."""
@@ -71,10 +72,10 @@ def peak_amounts[Amount: (int, Decimal)](
         add_amounts(totals, amounts)
     sidecars: dict[str, Amount] = {}
     init_peak: dict[str, Amount] = {}
-    for amounts, is_sidecar in init_containers:
+    for amounts, keeps_running in init_containers:
         concurrent = dict(sidecars)
         add_amounts(concurrent, amounts)
-        if is_sidecar:
+        if keeps_running:
             add_amounts(totals, amounts)
             sidecars = concurrent
         for name, amount in concurrent.items():
@@ -90,7 +91,7 @@ def effective_pod_amounts(pod: Pod, field: str) -> ResourceAmounts:
     peak = peak_amounts(
         (to_amounts(getattr(container.resources, field)) for container in spec.containers),
         (
-            (to_amounts(getattr(container.resources, field)), container.restart_policy == "Always")
+            (to_amounts(getattr(container.resources, field)), is_sidecar(container))
             for container in spec.init_containers
         ),
     )

@@ -29,6 +29,7 @@ from simulation.kube.rules.pod_resources import (
     parse_quantities,
     with_scheduling_requests,
 )
+from simulation.kube.rules.pods import is_sidecar
 from simulation.kube.rules.resource_list import add_amounts, peak_amounts
 from simulation.kube.rules.volumes import claim_names
 from simulation.kube.scheduler.framework import (
@@ -113,8 +114,8 @@ def _sum_requests(requests: ContainerRequests, defaults: Amounts) -> Amounts:
     totals = peak_amounts(
         ({**defaults, **container_requests} for container_requests in requests.containers),
         (
-            ({**defaults, **container_requests}, is_sidecar)
-            for container_requests, is_sidecar in requests.init_containers
+            ({**defaults, **container_requests}, keeps_running)
+            for container_requests, keeps_running in requests.init_containers
         ),
     )
     totals.update(
@@ -197,10 +198,7 @@ def _container_requirements(
 ) -> PodRequirements:
     requests = ContainerRequests(
         tuple(amounts_of(each.resources.requests) for each in containers),
-        tuple(
-            (amounts_of(each.resources.requests), each.restart_policy == "Always")
-            for each in init_containers
-        ),
+        tuple((amounts_of(each.resources.requests), is_sidecar(each)) for each in init_containers),
         amounts_of(overhead) if overhead else {},
         parse_quantities((pod_resources or {}).get("requests")),
     )
@@ -230,7 +228,7 @@ def amounts_of(resources: Resources) -> Amounts:
 def _host_ports(
     init_containers: tuple[Container, ...], containers: tuple[Container, ...]
 ) -> tuple[HostPort, ...]:
-    sidecars = tuple(each for each in init_containers if each.restart_policy == "Always")
+    sidecars = tuple(each for each in init_containers if is_sidecar(each))
     return tuple(
         (port.host_ip or ANY_ADDRESS, port.protocol, port.host_port)
         for each in sidecars + containers

@@ -5,6 +5,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.app_addresses import LOCALHOST, Address
 from simulation.kube.rules.app_description import Description, parse_description, read_annotations
+from simulation.kube.rules.pods import is_sidecar
 from simulation.kube.store.owners import top_level_of
 from simulation.kube.store.store import Store
 
@@ -25,7 +26,7 @@ def description_of(store: Store, pod: Pod) -> Description:
 def leads_nowhere(store: Store, pod: Pod, address: Address) -> bool:
     """Return whether an address that matches no Service can't mean anything else either."""
     if address.host == LOCALHOST:
-        sidecars = (each for each in pod.spec.init_containers if each.restart_policy == "Always")
+        sidecars = (each for each in pod.spec.init_containers if is_sidecar(each))
         app, *others = (*pod.spec.containers, *sidecars)
         is_own = any(each.container_port == address.port for each in app.ports)
         return address.is_host and not (others or is_own or pod.spec.host_network)

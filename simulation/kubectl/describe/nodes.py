@@ -8,7 +8,7 @@ from simulation.kube.api.printing.pods import node_roles
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ages import format_age_since
-from simulation.kube.rules.pods import is_finished
+from simulation.kube.rules.pods import is_finished, is_sidecar
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.world import World
 from simulation.kubectl.describe.pods import format_timestamp
@@ -180,7 +180,7 @@ def _requests_and_limits(pod: Pod) -> list[int]:
 
 
 def _sidecars(pod: Pod) -> list[Any]:
-    return [each for each in pod.spec.init_containers if each.restart_policy == "Always"]
+    return [each for each in pod.spec.init_containers if is_sidecar(each)]
 
 
 def _format_with_percentages(used: list[int], capacity: tuple[int, int, int]) -> list[str]:

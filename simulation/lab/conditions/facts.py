@@ -26,6 +26,7 @@ from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules import pods as rules
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.rules.pods import is_sidecar
 from simulation.kube.rules.serving_container import server_of
 from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICES_BY_SERVICE
@@ -245,7 +246,7 @@ def _revision(facts: Facts, deployment: Deployment) -> int:
 
 def _images(facts: Facts, deployment: Deployment) -> list[str]:
     spec = deployment.spec.template.spec
-    sidecars = (each for each in spec.init_containers if each.restart_policy == "Always")
+    sidecars = (each for each in spec.init_containers if is_sidecar(each))
     return [each.image for each in (*spec.containers, *sidecars)]
 
 

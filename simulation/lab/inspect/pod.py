@@ -18,7 +18,6 @@ from simulation.kube.kubelet.pod_state import (
     ContainerRun,
     PodRun,
     actual_resources,
-    is_sidecar,
 )
 from simulation.kube.kubelet.prober.probes import host_of, path_of, probe_port
 from simulation.kube.kubelet.prober.results import failure_series, probe_streaks, probes_of
@@ -26,7 +25,7 @@ from simulation.kube.kubelet.restarts import should_restart_container
 from simulation.kube.network.metrics.server import ContainerUsage, current_pod_metrics
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, Probe
-from simulation.kube.rules.pods import MIRROR_ANNOTATION
+from simulation.kube.rules.pods import MIRROR_ANNOTATION, is_sidecar
 from simulation.kube.world import World
 from simulation.lab.inspect.pod_config import describe_env, describe_mounts, describe_volumes
 from simulation.lab.inspect.pod_progress import describe_progress

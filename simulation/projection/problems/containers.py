@@ -10,12 +10,13 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.kubelet.hooks import POST_START, run_hook
 from simulation.kube.kubelet.logs import generate_log_lines
-from simulation.kube.kubelet.pod_state import CRASH_BACKOFF, ContainerRun, crash_delay, is_sidecar
+from simulation.kube.kubelet.pod_state import CRASH_BACKOFF, ContainerRun, crash_delay
 from simulation.kube.kubelet.security_context import verify_run_as_non_root
 from simulation.kube.kubelet.status.pod_status import START_ERROR
 from simulation.kube.objects.pod import Container, ContainerStateTerminated, ContainerStatus, Pod
 from simulation.kube.rules.container_process import required_variables
 from simulation.kube.rules.pod_resources import pod_level_resources
+from simulation.kube.rules.pods import is_sidecar
 from simulation.lab.command_lines import kubectl
 from simulation.projection.problems.probes import explain_probe_kill, explain_readiness
 from simulation.projection.problems.problem import (

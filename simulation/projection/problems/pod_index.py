@@ -7,9 +7,14 @@ from typing import NamedTuple
 
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.kubelet.pod_state import is_sidecar
 from simulation.kube.objects.pod import ContainerStatus, Pod
-from simulation.kube.rules.pods import get_condition, is_active, is_ready, is_terminating
+from simulation.kube.rules.pods import (
+    get_condition,
+    is_active,
+    is_ready,
+    is_sidecar,
+    is_terminating,
+)
 from simulation.kube.store.events import FOREVER
 from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.pod_counts import Labels, labels_of

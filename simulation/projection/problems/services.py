@@ -9,14 +9,13 @@ from simulation.kernel.reasons import Reason
 from simulation.kube.api.printing.common import format_label_map
 from simulation.kube.controllers.endpointslice.controller import find_target_port
 from simulation.kube.controllers.statefulset.controller import NAME_LABEL
-from simulation.kube.kubelet.pod_state import is_sidecar
 from simulation.kube.kubelet.programs.exits import minimum_lifetime
 from simulation.kube.network.service_colors import is_system_service
 from simulation.kube.network.services import TCP
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service, ServicePort
-from simulation.kube.rules.pods import is_ready
+from simulation.kube.rules.pods import is_ready, is_sidecar
 from simulation.kube.world import World
 from simulation.lab.diagnosis.services import diagnose_pods, diagnose_selector
 from simulation.lab.workloads import LabelIndex

@@ -1,9 +1,9 @@
 """The `inside` table: each pod's own containers and volumes, which can differ from its workload's template."""
 
 from simulation.kube.api.serialization.token_volumes import TOKEN_VOLUME_PREFIX
-from simulation.kube.kubelet.pod_state import is_sidecar
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, Pod
+from simulation.kube.rules.pods import is_sidecar
 from simulation.kube.rules.unstructured import get_string
 from simulation.kube.world import World
 from simulation.machines.machine import OTHER_PORTS, Process, processes_of

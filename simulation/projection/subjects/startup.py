@@ -7,7 +7,7 @@ from simulation.kernel.units import Instant
 from simulation.kube.kubelet.logs import generate_log_lines
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod
-from simulation.kube.rules.pods import is_ready
+from simulation.kube.rules.pods import is_ready, is_sidecar
 from simulation.kube.store.events import EventRow
 from simulation.kube.world import World
 from simulation.projection.deltas import Row, Rows
@@ -63,7 +63,7 @@ def _stages(pod: Pod, app: Container, statuses: dict[str, ContainerStatus]) -> I
     yield _stage("node", pod.spec.node_name, bool(pod.spec.node_name))
     for each in truncate_list(pod.spec.init_containers):
         status = statuses.get(each.name)
-        if each.restart_policy == "Always":
+        if is_sidecar(each):
             yield _stage("sidecar", each.name, bool(status and status.started))
         else:
             yield _stage("init", each.name, _has_succeeded(status))

@@ -10,7 +10,7 @@ from simulation.kube.objects.pod import (
     Pod,
 )
 from simulation.kube.rules.ages import format_age_since
-from simulation.kube.rules.pods import is_finished
+from simulation.kube.rules.pods import is_finished, is_sidecar
 
 ROLE_PREFIX = "node-role.kubernetes.io/"
 
@@ -43,7 +43,7 @@ def _is_past_init(pod: Pod) -> bool:
 
 
 def _sidecars(pod: Pod) -> dict[str, Container]:
-    return {each.name: each for each in pod.spec.init_containers if each.restart_policy == "Always"}
+    return {each.name: each for each in pod.spec.init_containers if is_sidecar(each)}
 
 
 def _init_progress(pod: Pod) -> tuple[int, str]:

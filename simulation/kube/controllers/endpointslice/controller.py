@@ -33,7 +33,7 @@ from simulation.kube.controllers.framework.manager import SyncContext, SyncResul
 from simulation.kube.controllers.framework.workqueue import NAMESPACE_KEY_PREFIX
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.node import Node
-from simulation.kube.objects.pod import Container, Pod
+from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import (
     Endpoint,
     EndpointConditions,
@@ -43,7 +43,7 @@ from simulation.kube.objects.service import (
     Service,
     ServicePort,
 )
-from simulation.kube.rules.pods import is_finished, is_ready, is_terminating
+from simulation.kube.rules.pods import is_finished, is_ready, is_sidecar, is_terminating
 from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.store.indexes import (
     PODS_BY_NAMESPACE,
@@ -348,11 +348,6 @@ def _endpoint_ports(service: Service, pod: Pod | None) -> Ports:
         for port, number in numbers
         if number is not None
     )
-
-
-def is_sidecar(container: Container) -> bool:
-    """Return whether an init container is a sidecar, which keeps running alongside the app containers."""
-    return container.restart_policy == "Always"
 
 
 def find_target_port(port: ServicePort, pod: Pod | None) -> int | None:

@@ -36,7 +36,6 @@ from simulation.kube.kubelet.pod_state import (
     Listener,
     PodRun,
     effective_spec,
-    is_sidecar,
 )
 from simulation.kube.kubelet.programs import apps, described
 from simulation.kube.kubelet.volumes import file_modes
@@ -48,6 +47,7 @@ from simulation.kube.rules.container_process import (
     workdir_of,
 )
 from simulation.kube.rules.hostnames import pod_hostname
+from simulation.kube.rules.pods import is_sidecar
 from simulation.machines.machine import OTHER_PORTS, process_key
 from simulation.shell.errors import CommandError, NotSimulatedError
 from simulation.shell.host import CommandResult

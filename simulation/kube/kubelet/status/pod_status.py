@@ -18,7 +18,6 @@ from simulation.kube.kubelet.pod_state import (
     ContainerRun,
     PodRun,
     image_of,
-    is_sidecar,
     phase_of,
     spec_of,
 )
@@ -35,7 +34,7 @@ from simulation.kube.objects.pod import (
     PodIP,
     PodStatus,
 )
-from simulation.kube.rules.pods import BUILT_IN_CONDITIONS, qos_class, set_condition
+from simulation.kube.rules.pods import BUILT_IN_CONDITIONS, is_sidecar, qos_class, set_condition
 from simulation.machines.limits import IMAGE_NAMES_CACHED_MAX
 
 KUBELET_CONDITIONS = (*BUILT_IN_CONDITIONS, *CONDITIONS)

@@ -6,10 +6,7 @@ from simulation.formats import quantities
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.autoscaling.replica_calculator import CPU, MetricsError, Milli, PodState
-from simulation.kube.rules.pods import get_condition, is_terminating
-
-SIDECAR = "Always"
-"""The restart policy of an init container that keeps running."""
+from simulation.kube.rules.pods import get_condition, is_sidecar, is_terminating
 
 
 def to_pod_state(pod: Pod) -> PodState:
@@ -34,9 +31,7 @@ def calculate_requests(pods: Sequence[Pod], resource: str, container: str = "") 
 
 
 def _request(pod: Pod, resource: str, container: str) -> Milli:
-    sidecars = (
-        container for container in pod.spec.init_containers if container.restart_policy == SIDECAR
-    )
+    sidecars = (container for container in pod.spec.init_containers if is_sidecar(container))
     containers = (*pod.spec.containers, *sidecars)
     pod_requests = (pod.spec.rest.get("resources") or {}).get("requests") or {}
     if pod_requests and not container:
