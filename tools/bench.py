@@ -332,6 +332,12 @@ def exams() -> list[Row]:
 
 
 @bench
+def friday() -> list[Row]:
+    """Measure the CPU of Black Friday's test."""
+    return bench_tries.measure_friday(make_row)
+
+
+@bench
 def exam_behind_tries() -> list[Row]:
     """Measure an exam's grading alone, and behind thirty tries at the week."""
     return bench_tries.measure_exam_behind_tries(make_row)

@@ -1,20 +1,26 @@
-"""Tries benchmark: an exam is graded alone, and then behind a class's tries at the week.
+"""Tries benchmarks: what Black Friday costs, and an exam that's graded alone and behind a class's tries.
 
-The time runs from the submission to the grade. Every exam has the same task.
+An exam's time runs from the submission to the grade. Every exam has the same task.
 """
 
 import json
+import os
 import statistics
 import time
 import urllib.request
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from tempfile import TemporaryDirectory
 from typing import Any
+from unittest.mock import patch
 
+import django
+
+from simulation.lab.genesis import Genesis
 from tools.bench_exams import PATIENCE_S, READ_SOLUTIONS, Learner, start_background_workers
 from tools.bench_server import Row, run_server
 
-TRIES, EXAMS = 30, 5
+TRIES, EXAMS, ROUNDS = 30, 5, 5
 DAYS = ("saturday", "sunday", "monday", "tuesday", "wednesday", "thursday", "friday")
 GRADE_POLL_S = 0.05
 TRY_POLL_S, PER_PLACE_S, FAR_BACK_S = 1.0, 0.3, 6.0
@@ -63,6 +69,43 @@ class Player:
             if self.request_try():
                 return time.monotonic()
         raise AssertionError("a try got no verdict")
+
+
+def measure_friday(row: Callable[..., Row]) -> list[Row]:
+    """Measure the CPU that a winning shop takes on the last day, for a preview and for the whole test."""
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
+    with TemporaryDirectory() as state, patch.dict(os.environ, CLUSTERLAB_STATE=state):
+        django.setup()
+    from clusterlab.content.tasks.level import LevelTry
+    from clusterlab.content.tasks.shop_file import SHOP_FILE
+    from clusterlab.content.week import proof, registry, shops
+    from clusterlab.content.week.reopening import reopen
+    from clusterlab.garbage import collect_less_often
+
+    day = registry.all_days()[-1]
+    task = registry.build_task(day)
+    genesis = Genesis(proof.SEEDS[0], task.definition.lab.scenario, task.scenario, 0)
+    start = reopen(task, genesis, task.files[SHOP_FILE])
+    assert start
+    shop = shops.solve(day, task.files[SHOP_FILE])
+    disaster = LevelTry(task, start, start).find_disaster()
+    collect_less_often()
+
+    def time_try() -> tuple[float, float]:
+        began, final = time.process_time(), reopen(task, genesis, shop)
+        assert final
+        level = LevelTry(task, start, final)
+        first = level.run_first_trial(disaster)
+        assert first and level.replay(first).recording.frames
+        recorded = time.process_time()
+        assert level.trials and level.grade.has_passed
+        return recorded - began, time.process_time() - began
+
+    one, whole = map(statistics.median, zip(*(time_try() for _ in range(ROUNDS)), strict=True))
+    return [
+        row("Black Friday: a preview", one, "s of CPU", 1),
+        row("Black Friday: the whole test", whole, "s of CPU", None),
+    ]
 
 
 def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
