@@ -17,10 +17,10 @@ SERVICES = {
     "steer/after": ("[data-verdict=endpoint] [data-match]", "app=test"),
     "kept/after": ("[data-replies]", "12345678"),
     "write/do": ("[data-anchor=pods]", "8080"),
-    "node-port/after": ("[data-page]", "200"),
+    "node-port/after": ("[data-page]", "page responded"),
     "outage/after": ("[data-page]", "timed out"),
     "balancer/after": ("[data-name=balancer]", "<pending>"),
-    "external-ip/after": ("[data-page]", "200"),
+    "external-ip/after": ("[data-page]", "page responded"),
 }
 
 BREAKAGES = {
