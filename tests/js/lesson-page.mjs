@@ -1,11 +1,12 @@
 // A lesson's real player, tools, shell and socket, on a fake clock, with a slow network and a model of the server.
 
 import assert from "node:assert/strict";
-import { register } from "node:module";
+import { registerHooks } from "node:module";
 
 import { fakeBrowser } from "./fake-browser.mjs";
+import { load } from "./without-views.mjs";
 
-register("./without-views.mjs", import.meta.url);
+registerHooks({ load });
 Object.assign(globalThis, {
   matchMedia: () => ({ matches: false }),
   requestAnimationFrame: (draw) => setTimeout(draw, 16),
