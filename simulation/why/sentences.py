@@ -191,7 +191,7 @@ SENTENCES = {
     "why-costs": "Your fix changes the pods by {pods}, and the CPU by {cores}.",
     "why-costs-nothing": "Your fix needs no extra pods on a normal day.",
     "why-level-reset": "This challenge was reset during the test. Reload the page, and try again.",
-    "why-no-room": "The scheduler had nowhere to put {count} of {app}’s pods.",
+    "why-no-room": "Kubernetes had nowhere to put {count} of {app}’s pods.",
     "why-demand": "{app} got {rps} requests a second, and each pod can serve {each}.",
     "why-guessed-demand": "{app} got {rps} requests a second, and the lab guesses that each pod can serve {each}.",
     "why-minutes": "{minutes} min",

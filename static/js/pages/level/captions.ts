@@ -66,8 +66,9 @@ export function describePreparation(
       : caption("ok", t("It survives this run."), run.detail || t("Does it pass the full test?"));
   if (run && (ghost || latest?.moment)) return caption("bad", run.detail);
   if (pieces.isBlamed || pieces.suspect) return caption("", goal, latest?.detail);
-  if (pieces.open) return caption("", goal);
-  return caption("", goal, day && latest?.disaster ? t("There’s a new piece below.") : latest?.demand);
+  const level = run ? "warn" : "";
+  if (pieces.open) return caption(level, goal);
+  return caption(level, goal, day && latest?.disaster ? t("There’s a new piece below.") : latest?.demand);
 }
 
 function describeDrift({ file, reading: { drift } }: Pieces): string {

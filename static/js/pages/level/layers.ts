@@ -12,6 +12,7 @@ export const BESIDE_CARD: Layer[] = [
   "services",
   "caption",
   "usage",
+  "widths",
   "shutters",
   "protections",
   "taints",
@@ -23,5 +24,6 @@ export function listLayers({ day, pieces }: LevelData): Layer[] {
   // On a phone, the control plane would leave no room to draw the shop.
   if (day && phone.matches) return [...BESIDE_CARD, "recovery"];
   const hidden = !day ? [] : pieces.length > 2 ? ["members", "leaders", "recovery"] : ["members", "leaders"];
-  return WHOLE_LAB.layers.filter((each) => !hidden.includes(each));
+  const layers = WHOLE_LAB.layers.filter((each) => !hidden.includes(each));
+  return day ? [...layers, "widths"] : layers;
 }

@@ -75,7 +75,7 @@ function Chart({ bench, store, app }: Pick<Props, "bench" | "store"> & { app: st
   const all = [...now, ...before];
   const perPod = Math.max(1, ...all.flatMap(({ serving }) => serving.map(({ capacity }) => capacity)));
   const reach = (each: Sample) => capacityOf(each) + each.closed * perPod;
-  const top = HEADROOM * Math.max(2 * perPod, ...all.flatMap((each) => [reach(each), each.demand]));
+  const top = HEADROOM * Math.max(perPod, ...all.flatMap((each) => [reach(each), each.demand]));
   const [x, y] = [(ms: number) => (SIZE * ms) / lengthMs, (rate: number) => SIZE - (SIZE * rate) / top];
   const corners = (samples: Sample[], read: (each: Sample) => number) =>
     samples.flatMap((each, index) =>
