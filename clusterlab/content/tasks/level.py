@@ -116,9 +116,7 @@ class LevelTry:
         return max(self.trials if trials is None else trials, key=rank, default=None)
 
     def run_first_trial(self, opening: Disaster) -> Trial | None:
-        """Return the opening's trial if it still fails, or else the one that a win would show."""
-        if (same := self.find_trial(opening.failure)) and same.result.status == FAILED:
-            return same
+        """Return the trial that a win would show, without running the others."""
         ranked = sorted(self.list_failures(), key=self._compare_with(opening), reverse=True)
         return self.find_trial(ranked[0].id) if ranked else None
 
@@ -128,9 +126,10 @@ class LevelTry:
         places = {place for each in hosts if each for place in (each.name, each.zone)}
 
         def resemblance(failure: Failure) -> tuple[bool, ...]:
-            is_hit = failure.kind not in (NODE, ZONE) or not places.isdisjoint(
-                failure.title.params.values()
-            )
+            # A script that strikes late finds the pods somewhere else.
+            is_late = bool(failure.script) and not failure.commands[0].startswith("power-off ")
+            is_aimed = failure.kind in (NODE, ZONE) and not is_late
+            is_hit = not is_aimed or not places.isdisjoint(failure.title.params.values())
             return failure.group == opening.kind, is_hit, failure.id == opening.failure
 
         return resemblance
