@@ -21,6 +21,7 @@ from tools.bench_exams import PATIENCE_S, READ_SOLUTIONS, Learner, start_backgro
 from tools.bench_server import Row, run_server
 
 TRIES, EXAMS, ROUNDS = 30, 5, 5
+STOPS = 4
 DAYS = ("saturday", "sunday", "monday", "tuesday", "wednesday", "thursday", "friday")
 GRADE_POLL_S = 0.05
 TRY_POLL_S, PER_PLACE_S, FAR_BACK_S = 1.0, 0.3, 6.0
@@ -44,7 +45,7 @@ class Player:
     def __init__(self, house: Any, day: str) -> None:
         from tests.support.server.running import Visitor
 
-        self.place = 0
+        self.day, self.place = day, 0
         self.visitor = Visitor(house.url(""))
         self.url: str = self.visitor.post("/week/start", day=day, shop="known").geturl()
         deadline = time.monotonic() + PATIENCE_S
@@ -54,8 +55,22 @@ class Player:
 
     def request_try(self) -> bool:
         """Ask for a try, and return whether its verdict is ready."""
+        return self._request(do="try")
+
+    def turn_dial(self) -> None:
+        """Ask for the runs of a dial's stops, on a shop that nobody else has. Only the first is needed."""
+        from clusterlab.content.week import registry
+
+        day = registry.find_day(self.day)
+        assert day
+        for stop in range(STOPS):
+            shop = f"# {self.url} {stop}\n{registry.build_task(day).files['shop.yaml']}"
+            self._request(do="preview", shop=shop, is_ahead=stop > 0)
+
+    def _request(self, **move: object) -> bool:
         headers = {"X-CSRFToken": self.visitor.token, "Content-Type": "application/json"}
-        request = urllib.request.Request(f"{self.url}/play", b'{"id": "1", "do": "try"}', headers)
+        body = json.dumps({"id": "1"} | move).encode()
+        request = urllib.request.Request(f"{self.url}/play", body, headers)
         with self.visitor.opener.open(request) as response:
             if response.status == 202:
                 self.place = json.load(response)["place"]
@@ -71,11 +86,15 @@ class Player:
         raise AssertionError("a try got no verdict")
 
 
-def measure_friday(row: Callable[..., Row]) -> list[Row]:
-    """Measure the CPU that a winning shop takes on the last day, for a preview and for the whole test."""
+def _load_django() -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
     with TemporaryDirectory() as state, patch.dict(os.environ, CLUSTERLAB_STATE=state):
         django.setup()
+
+
+def measure_friday(row: Callable[..., Row]) -> list[Row]:
+    """Measure the CPU that a winning shop takes on the last day, for a preview and for the whole test."""
+    _load_django()
     from clusterlab.content.tasks.level import LevelTry
     from clusterlab.content.tasks.shop_file import SHOP_FILE
     from clusterlab.content.week import proof, registry, shops
@@ -110,6 +129,7 @@ def measure_friday(row: Callable[..., Row]) -> list[Row]:
 
 def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
     """Measure how much a backlog of tries delays a grade, and how long the tries take."""
+    _load_django()
     with run_server(workers=2) as house, ThreadPoolExecutor(TRIES) as threads:
         house.max_queue = None
         start_background_workers(house)
@@ -118,6 +138,7 @@ def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
         _time_grade(warm_up)
         alone = statistics.median(map(_time_grade, exams[:EXAMS]))
         began = time.monotonic()
+        list(threads.map(Player.turn_dial, players))
         for each in players:
             each.request_try()
         verdicts = [threads.submit(each.wait_for_verdict) for each in players]
@@ -129,7 +150,7 @@ def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
     return [
         row("An exam graded alone", alone, "s", None),
         row(f"An exam graded behind {TRIES} tries", behind / alone, "times as long", 2),
-        row(f"{TRIES} tries at the week: the last verdict", took, "s", None),
+        row(f"{TRIES} previews and tries at the week: the last verdict", took, "s", None),
     ]
 
 

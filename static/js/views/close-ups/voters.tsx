@@ -38,8 +38,7 @@ export function Seats(props: { vote: Vote; tally: Tally; order: string[]; hasWir
     >
       {explains && (
         <b class={styles.flag} data-term="quorum">
-          <span>{t("Majority: {quorum}", { quorum })}</span>
-          <span>{t("needs {quorum}", { quorum })}</span>
+          {t("needs {quorum}", { quorum })}
         </b>
       )}
       <div class={styles.seats} aria-hidden="true">
