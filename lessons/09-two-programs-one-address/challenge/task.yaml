@@ -32,7 +32,9 @@ checks:
   single:
     do:
       - kubectl scale deployment raffle --replicas={count}
-      - wait 15s
+      - kubectl rollout status deployment raffle --timeout=90s
+      # A copy is ready before its tickets container listens.
+      - wait 10s
       - >-
         for pod in $(kubectl get pods -o name);
         do kubectl exec $pod -c tickets -- curl -s "localhost:9000/?n=[1-3]"; done
@@ -67,7 +69,11 @@ also:
 partial:
   all-together:
     earns: []
-    do: [*in, *delete]
+    do:
+      - *in
+      - *delete
+      - &local >-
+        kubectl patch configmap tickets -p '{"data":{"page":"localhost"}}'
     says: {single: copied}
   all-apart:
     earns: [reached]
@@ -80,8 +86,7 @@ partial:
       - *own
       - *in
       - *delete
-      - >-
-        kubectl patch configmap tickets -p '{"data":{"page":"localhost"}}'
+      - *local
     says: {reached: local}
   by-name:
     earns: [shared]

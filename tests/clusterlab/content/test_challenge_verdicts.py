@@ -76,6 +76,15 @@ def test_a_request_that_only_just_covers_the_peak_fails():
     assert [each["id"] for each in rows if not each["passed"]] == ["busy"]
 
 
+def test_a_second_copy_of_the_tickets_counts_even_if_it_starts_slowly():
+    task = load_task(next(COURSE_DIR.glob("09-*/challenge")), 4)
+    assert task.variables == {"count": "2"}
+
+    graded = verdict(task, task.definition.partial["all-together"].do)
+
+    assert graded.checks["single"].found == "copied"
+
+
 def test_a_hard_coded_link_is_told_which_request_failed():
     task = challenge(33)
     [edit] = (line for line in task.definition.solution if "Exact" in line)
