@@ -82,7 +82,7 @@ def vote(request: HttpRequest) -> HttpResponse:
         return redirect("week")
     week = next_steps.describe_week(place)
     context = {"week": week, "title": WEEK.name_night(day), "tomorrow": week["days"][day.number]}
-    return render(request, "practice/week_vote.html", context)
+    return render(request, "practice/week_vote.html", context | {"today": day.name})
 
 
 @never_cache

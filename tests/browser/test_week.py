@@ -53,7 +53,7 @@ def test_the_first_two_days_and_the_last_on_a_korean_phone_without_typing(visit:
     tap(visitor, "다음 날: 일요일")
     read(visitor, "전기 공사를 해요", "#morning")
     tap(visitor, "없어요")
-    read(visitor, "탈이 난 앱은", "#controls")
+    read(visitor, "아쉬워요. 정답:", "#controls")
     tap(visitor, "막아 보기")
     tap(visitor, "모두", "#piece")
     tap(visitor, "워커별", "#dial")

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from functools import cached_property
 
+from msgspec.structs import replace
+
 from clusterlab.content.tasks.grader import Grade, grade
 from clusterlab.content.tasks.schema import COST, Budget, Definition, Task
 from clusterlab.content.tasks.settling import open_chaos_test
@@ -62,6 +64,17 @@ class LevelTry:
     def grade(self) -> Grade:
         """The grade that a check would give."""
         return grade(self.task, self.start, self._final, survival=self.survival)
+
+    def grade_rules(self) -> Grade:
+        """Return the grade of the rules that need no trial."""
+        definition = self.task.definition
+        rules = {
+            name: each
+            for name, each in definition.checks.items()
+            if not (each.points or each.budget or each.survives or each.throughout)
+        }
+        task = replace(self.task, definition=replace(definition, checks=rules))
+        return grade(task, self.start, self._final, survival=self.survival)
 
     @cached_property
     def trials(self) -> list[Trial]:

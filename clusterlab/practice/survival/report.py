@@ -16,6 +16,7 @@ from clusterlab.practice.survival.verdict import (
     Verdict,
     day_of,
     describe_symptom,
+    find_broken_rule,
     find_victim,
     judge_opening,
     judge_try,
@@ -55,10 +56,11 @@ def _describe_run(level: LevelTry, trial: Trial) -> Json:
     if level.task.source != WEEK:
         return {}
     start, budget = level.survival.prepared[0], find_budget(level.task.definition)
-    has_failed, own = trial.result.status == FAILED, Disaster(kind=trial.failure.group)
+    has_failed = trial.result.status == FAILED
     run = {
         "shop": start.thaw().world.outside.files.get(SHOP_FILE, ""),
-        "detail": describe_symptom(trial) if has_failed else _excuse([trial], own),
+        "detail": describe_symptom(trial) if has_failed else _excuse([trial], trial),
+        "broken_rule": find_broken_rule(level),
         "cost": budget and measure_cost(start, budget[1].unit),
     }
     return {"run": run}
@@ -96,7 +98,7 @@ def describe_try(
     if trial and trial != shown:
         report |= _record(level, trial, is_protected, has_setup=not shown)
     if verdict[0] == WON:
-        report["excuse"] = _excuse(level.trials, disaster)
+        report["excuse"] = _excuse(level.trials, trial)
     if level.task.source == WEEK and verdict[0] == LOST and trial:
         report["dial"] = dials.find_dial_to_blame(level, trial)
     return report
@@ -104,9 +106,10 @@ def describe_try(
 
 def describe_result(level: LevelTry, disaster: Disaster) -> Json:
     """Return a winning try's verdict and numbers, without a recording."""
-    verdict = judge_try(level, level.choose_trial(disaster), disaster, is_protected=False)
-    cost, excuse = cost_of(level.task.definition, level.grade), _excuse(level.trials, disaster)
-    return _describe(verdict, level.trials, None) | {"cost": cost, "excuse": excuse}
+    trial = level.choose_trial(disaster)
+    verdict = judge_try(level, trial, disaster, is_protected=False)
+    cost, excuse = cost_of(level.task.definition, level.grade), _excuse(level.trials, trial)
+    return _describe(verdict, level.trials, trial) | {"cost": cost, "excuse": excuse}
 
 
 def _describe(verdict: Verdict, trials: list[Trial], played: Trial | None) -> Json:
@@ -168,15 +171,15 @@ def _list_beats(playback: TrialPlayback) -> Iterator[tuple[int, str]]:
             place += sum(not is_wait(line) for line in lines)
 
 
-def _excuse(trials: list[Trial], disaster: Disaster) -> str:
-    """Say how many requests no design could have saved, preferably in the level's own disaster."""
+def _excuse(trials: list[Trial], played: Trial | None) -> str:
+    """Say how many requests no design could have saved, preferably in the trial that was played."""
     excused = [each for each in trials if each.lost_to_cluster]
     if not excused:
         return ""
-    trial = max(excused, key=lambda e: (e.failure.group == disaster.kind, e.lost_to_cluster))
+    trial = max(excused, key=lambda e: (e == played, e.lost_to_cluster))
     cell = max(trial.result.cells.values(), key=lambda each: each.lost_to_cluster)
     values = {"count": f"{trial.lost_to_cluster:,}", "disaster": _name_stamp(trial.failure)}
-    if trial.failure.group == disaster.kind:
+    if trial == played:
         count = gettext("Those %(count)s don’t count against you.") % values
     else:
         count = (

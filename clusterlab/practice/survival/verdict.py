@@ -4,7 +4,9 @@ from django.utils.translation import get_language, gettext, ngettext
 
 from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_budget, describe_checks
+from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of, find_budget
+from clusterlab.content.tasks.schema import Task
 from clusterlab.content.texts import to_plain_text
 from clusterlab.content.variants import fill
 from clusterlab.content.week.registry import find_day, the_week
@@ -44,7 +46,7 @@ def judge_try(
     level: LevelTry, trial: Trial | None, disaster: Disaster, is_protected: bool
 ) -> Verdict:
     """A broken rule decides first, then the trials, and then the budget."""
-    broken_rules, other_findings = _list_findings(level, is_protected)
+    broken_rules, other_findings = _list_findings(level.task, level.grade, is_protected)
     if broken_rules:
         return DISALLOWED, gettext("That breaks one of the rules."), broken_rules[0]
     if trial and trial.result.status == FAILED:
@@ -58,10 +60,14 @@ def judge_try(
     return _praise(level, trial, disaster)
 
 
-def _list_findings(level: LevelTry, is_protected: bool) -> tuple[list[str], list[str]]:
+def find_broken_rule(level: LevelTry) -> str:
+    """Return what the first broken rule found, of those that need no trial, or ""."""
+    return next(iter(_list_findings(level.task, level.grade_rules(), is_protected=False)[0]), "")
+
+
+def _list_findings(task: Task, grade: Grade, is_protected: bool) -> tuple[list[str], list[str]]:
     """Return what the failed checks found, apart from budgets: first the rules, and then the others."""
-    task, language = level.task, get_language()
-    shown = keep_symptoms(task, level.grade) if is_protected else level.grade
+    language, shown = get_language(), keep_symptoms(task, grade) if is_protected else grade
     rules, others = list[str](), list[str]()
     for each in describe_checks(task, shown, language):
         check = task.definition.checks.get(each["id"])

@@ -190,6 +190,15 @@ def test_a_days_opening_is_the_preview_of_the_mornings_shop():
     assert (preview["recording"], preview["run"]) == (opening["recording"], opening["run"])
 
 
+def test_a_preview_names_the_rule_that_the_full_test_would():
+    learner = Candidate(day="friday").open()
+    shop = edit_dial(learner.row.task.files["shop.yaml"], "replicas", ["report"], 1).text
+
+    preview = fetch(learner, do="preview", shop=shop)
+
+    assert preview["run"]["broken_rule"].startswith("The owner wants four report pods")
+
+
 def test_learners_with_the_same_shop_share_a_preview_which_waits_until_someone_needs_it():
     learner, other = (Candidate(day="saturday").open() for _ in range(2))
     move = {"id": "1", "do": "preview", "shop": registry.known_shop(1)}

@@ -77,7 +77,7 @@ const prompts: Prompt[] = [
 
 play(prompts, {
   // A phone has no room for the Deployments, and the headline counts the pods too.
-  layers: [...SHOP_LAYERS.filter((each) => each !== "deployments" || !phone.matches), "members"],
+  layers: [...SHOP_LAYERS.filter((each) => each !== "deployments" || !phone.matches), "members", "leaders"],
   drawInstead: () =>
     Boolean(shop.lab) &&
     camera.draw(shop.lab!, {

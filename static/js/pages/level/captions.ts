@@ -57,7 +57,8 @@ export function describePreparation(
     return caption(live.level, goal, live.happened);
   if (session.panel === "hints") return caption("", goal);
   if (name) return caption("", goal, t("Your edits to {name} don’t count until you apply them.", { name }));
-  if (latest?.outcome === "disallowed") return caption("warn", goal, latest.detail);
+  if (run?.broken_rule) return caption("warn", t("That breaks one of the rules."), run.broken_rule);
+  if (latest?.outcome === "disallowed" && !ghost) return caption("warn", goal, latest.detail);
   if (day && !pieces.pending && pieces.reading.drift.length) return caption("warn", goal, describeDrift(pieces));
   if (isWaiting) return caption("", ghost ? t("Running it again…") : goal);
   if (run?.trial.is_survived)

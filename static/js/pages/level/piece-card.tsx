@@ -29,7 +29,7 @@ export function PieceCard({ pieces, about, onEdit }: { pieces: Pieces; about: st
         <IconButton icon="close" label={t("Close")} onClick={() => pieces.show(null)} />
       </header>
       <p class={styles.about} data-announce data-dial={dials.length > 0 || undefined}>
-        {about} {!dials.length && <b>{t("Which app needs it?")}</b>}
+        {about} {!dials.length && <b>{name === "priority" ? t("Which app can wait?") : t("Which app needs it?")}</b>}
       </p>
       <Apps pieces={pieces} />
       {dials.length > 0 && <Stops pieces={pieces} dials={dials} />}

@@ -23,9 +23,11 @@ interface Props {
 
 export function Receipt({ data: { day, budget, lesson }, title, file, report, opening, onReplay }: Props): VNode {
   const { cost, excuse, saved } = report;
-  const todays = report.trials.filter(({ kind }) => kind === (day?.name ?? opening?.disaster?.kind));
+  const played = report.trials.filter((each) => each.is_played);
+  // A stored receipt may not say which trial was played.
+  const shown = played.length ? played : report.trials.filter(({ kind }) => kind === day?.name);
   const before = report.before ?? opening?.disaster?.worst_loss ?? 0;
-  const after = Math.max(0, ...todays.map(({ lost, excused }) => lost + excused));
+  const after = Math.max(0, ...shown.map(({ lost, excused }) => lost + excused));
   const bar = (name: string, lost: number) => (
     <div data-failed={lost > 0 || undefined}>
       <dt>{name}</dt>

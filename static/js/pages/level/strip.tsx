@@ -47,7 +47,7 @@ export function Strip({ bench, store, budget, chosen }: Props): VNode | null {
         </div>
         {budget && (
           <div id="budget" data-bad={isOver || undefined}>
-            <dt>{t("Cost")}</dt>
+            <dt>{t("Cost when it’s quiet")}</dt>
             <dd>
               <b>{run?.cost ? describeCost(run.cost, budget) : "…"}</b>
             </dd>

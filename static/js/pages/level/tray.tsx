@@ -1,6 +1,7 @@
 // The pieces that a learner has. Each one can be tapped, or dragged onto an app.
 
 import type { VNode } from "preact";
+import { phone } from "../../core/screen.ts";
 import { Cube, Icon, Stroke } from "../../views/stage/icons.tsx";
 import { t } from "../../words.js";
 import { wordsFor } from "./piece-words.ts";
@@ -39,7 +40,9 @@ export function Tray({ pieces, today, onOpen }: { pieces: Pieces; today?: PieceN
           data-new={name === today || undefined}
           onDragStart={(event) => event.dataTransfer!.setData(DRAGGED_PIECE, name)}
           onClick={() => {
-            pieces.show(pieces.open?.name === name ? null : name);
+            // A phone's card has no Close button.
+            if (pieces.open?.name !== name) pieces.show(name);
+            else if (phone.matches) pieces.show(null);
             onOpen();
           }}
         >

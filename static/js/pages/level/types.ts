@@ -91,7 +91,7 @@ export interface Disaster {
 export interface Preview extends Partial<RecordedTrial> {
   trials: TrialResult[];
   /** Only a day's recordings have this. `detail` says why it failed, or else why its failed requests don't count. */
-  run?: { shop: string; detail: string; cost: number | null };
+  run?: { shop: string; detail: string; broken_rule: string; cost: number | null };
 }
 
 /** The first part of a try. */
