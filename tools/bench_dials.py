@@ -34,8 +34,9 @@ def measure_dials(row: Callable[..., Row]) -> Iterator[Row]:
         visitor = visit("en-US")
         page = visitor.page
         page.goto(visitor.submit("/week/start", day="friday"))
-        for name in ("Nothing", "Try to prevent it", "Autoscaler"):
+        for name in ("Nothing", "Try to prevent it"):
             page.get_by_role("button", name=name).click()
+        page.locator("#tray").get_by_role("button", name="Autoscaler").click()
         others = []
         for app, stop in (("cart", "90%"), ("pay", "80%"), ("web", "90%")):
             page.locator("#piece").get_by_role("button", name=app).click()

@@ -1,6 +1,7 @@
 // The terminal and the editor of a workspace: which one is open, and how they reach the lab and each other.
 
 import type { ComponentChildren } from "preact";
+import { loadChunk } from "../core/chunks.ts";
 import { flush } from "../core/draw.ts";
 import type { Turn } from "../core/input-queue.ts";
 import type { Lab } from "../core/lab.ts";
@@ -56,6 +57,14 @@ export interface ToolOptions {
 }
 
 export const report = (problem: unknown): void => say(explain(problem));
+
+/** Make every `data-connect` button open the Connect kubectl dialog, whose code loads on demand. */
+export function startConnect(getLab: () => Lab): void {
+  document.addEventListener("click", async ({ target }) => {
+    if ((target as Element).closest("[data-connect]"))
+      (await loadChunk(import("../connect/dialog.js"))).openDialog(getLab);
+  });
+}
 
 /** `getLab` is a function because a lesson moves to another lab when the learner goes back. */
 function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {

@@ -2,11 +2,11 @@
 
 import { flush } from "../../core/draw.ts";
 import "./styles.ts";
-import { startConnect } from "../../connect/button.js";
 import { pageData } from "../../core/lab.ts";
 import { startTooltips } from "../../ui/tooltip.ts";
 import { t } from "../../words.js";
 import { Banner } from "../../workspace/banner.tsx";
+import { startConnect } from "../../workspace/tools.tsx";
 import { startPage } from "../../workspace/page.tsx";
 import { startKeys } from "./keys.ts";
 import { LessonWorkspace } from "./lesson-workspace.tsx";

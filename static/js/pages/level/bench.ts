@@ -45,7 +45,7 @@ export class Bench {
     private readonly onMove: () => void,
   ) {
     effect(() => {
-      const shop = pieces.pending ? this.#stops.get(pieces.turnedTo) : pieces.reading.shop;
+      const shop = pieces.pending ? (this.#stops.get(pieces.turnedTo) ?? pieces.turnedFile) : pieces.reading.shop;
       const { disaster } = this;
       if (disaster && pieces.all.length) untracked(() => this.#draw(disaster, shop));
     });
@@ -79,7 +79,7 @@ export class Bench {
     this.onMove();
   }
 
-  async #draw(disaster: Disaster, shop = ""): Promise<void> {
+  async #draw(disaster: Disaster, shop: string): Promise<void> {
     const key = keyOf(disaster, shop);
     if (key === this.#wanted) return;
     this.#wanted = key;

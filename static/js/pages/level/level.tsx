@@ -276,7 +276,8 @@ export class Level implements Narrator {
     const ready = isUnapplied ? applyAndTest : test;
     return {
       label: isBusy ? describePlace(loop.place > 1 ? loop.place : 0) || t("Testing…") : ready,
-      isQuiet: !isUnapplied && (run || isWaiting ? !run?.trial.is_survived || Boolean(run.broken_rule) : !this.#hasCommands),
+      isQuiet:
+        !isUnapplied && (run || isWaiting ? !run?.trial.is_survived || Boolean(run.broken_rule) : !this.#hasCommands),
       isBusy,
       onClick: () => this.#try(),
     };

@@ -40,6 +40,8 @@ export class Pieces {
   @tracked accessor pending = 0;
   /** Where the latest of those leaves the dial. */
   @tracked accessor turnedTo: DialValue = null;
+  /** The file that it writes, as soon as that's known, unless the cluster has drifted from it. */
+  @tracked accessor turnedFile = "";
   @tracked accessor #fileError = "";
   @tracked accessor #applyError = "";
   /** A card that opens again is where the learner left it. */
@@ -126,12 +128,14 @@ export class Pieces {
       this.isBlamed = false;
       // A scale button isn't the open dial.
       this.turnedTo = piece === this.open?.name && apps === this.chosen ? value : "";
+      this.turnedFile = "";
       this.pending += 1;
     });
     await lab.inputs.add(async (turn) => {
       try {
         await tools.files.save();
         const [save, ...commands] = await this.#askTurn(piece, apps, value);
+        if (this.pending === 1 && !this.reading.drift.length) this.turnedFile = save.text;
         await lab.order(save, turn.nextId());
         for (const command of commands) await this.#run(command, turn);
         this.#applyError = "";

@@ -6,7 +6,7 @@ import type { Arrangement } from "./arrangement.ts";
 import { Lanes } from "./lanes.tsx";
 import type { Measurements } from "./measure.ts";
 import type { Plane, Scene } from "./model/scene.ts";
-import { heartbeatStreams, requestStreams } from "./motion/streams.ts";
+import { crowdOf, heartbeatStreams, requestStreams } from "./motion/streams.ts";
 import { Travelers } from "./motion/travelers.tsx";
 import styles from "./overlay.module.css";
 import { PileView } from "./piles.tsx";
@@ -43,7 +43,7 @@ export function Overlay({ view, scene, arrangement, measurements, isRunning }: P
     street ? Math.max(CUSTOMER_EM.min, street.bottom - street.top - STREET_LABEL_EM) : Infinity,
   );
   const streams = [
-    ...requestStreams(routes, isPlain),
+    ...requestStreams(routes, isPlain, crowdOf(view)),
     ...(has(view, "timers") ? heartbeatStreams(wires, beatsPerSecond()) : []),
   ];
   return (

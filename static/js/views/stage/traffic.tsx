@@ -5,7 +5,7 @@ import { Box } from "../../cluster/box.tsx";
 import { number, t } from "../../words.js";
 import { Customer } from "./icons.tsx";
 import type { Customers, Hop, Service, Traffic } from "./model/scene.ts";
-import { figuresPerSecond } from "./motion/streams.ts";
+import { crowdOf, figuresPerSecond } from "./motion/streams.ts";
 import { Lines, say, thingProps } from "./parts.tsx";
 import { Awning, Tree } from "./scenery.tsx";
 import styles from "./traffic.module.css";
@@ -68,7 +68,10 @@ export function CustomersView({
   isPlain?: boolean;
 }): VNode {
   const { rps, level = "" } = customers;
-  const n = isPlain !== undefined && rps > 0 && number(Math.max(1, Math.round(rps / figuresPerSecond(rps, isPlain))));
+  const n =
+    isPlain !== undefined &&
+    rps > 0 &&
+    number(Math.max(1, Math.round(rps / figuresPerSecond(crowdOf(view) * rps, isPlain))));
   return (
     <Box
       {...thingProps(view, customers)}

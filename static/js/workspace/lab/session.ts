@@ -1,7 +1,6 @@
 // A lab that the user controls freely, and what they have open in it. The free lab, tasks and the console share it.
 
 import { effect, untracked } from "@preact/signals";
-import { startConnect } from "../../connect/button.js";
 import { flush } from "../../core/draw.ts";
 import { type Lab, type Selection, pageData } from "../../core/lab.ts";
 import { phone } from "../../core/screen.ts";
@@ -18,7 +17,7 @@ import type { Loop } from "../why/loop.ts";
 import type { Narrator } from "../why/narrator.ts";
 import type { Subject } from "../story/causes.tsx";
 import { latestEvent } from "../story/lines.ts";
-import { Tools, type ToolOptions } from "../tools.tsx";
+import { startConnect, Tools, type ToolOptions } from "../tools.tsx";
 import type { TraceState } from "../trace/trace-view.tsx";
 
 const PANELS_KEY = "clusterlab.beside";

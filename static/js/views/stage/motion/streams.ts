@@ -2,20 +2,25 @@
 
 import { sum } from "../model/scene.ts";
 import { keyOfFlow, type Route } from "../roads.ts";
+import { has, type View } from "../view.ts";
 import { type Point, rounded, type Wire } from "../wires.ts";
 import type { Leg, Stream } from "./painter.ts";
 
-/** Black Friday, like the default lab, fills the street with this many figures per second. More traffic gets more, but not quite in proportion. */
-const USUAL = { figures: 3.4, requests: 650 };
-const GROWTH = 0.95;
+/** The default shop gets this many figures per second. More traffic gets more, but not quite in proportion. */
+const USUAL = { figures: 1.6, requests: 650 };
+const GROWTH = 0.8;
+const WEEK_CROWD = 2.5;
 const FIGURES_PER_SECOND = { min: 0.5, max: 7 };
 /** Dots are smaller and faster than customers. */
-const DOTS_PER_FIGURE = 2;
+const DOTS_PER_FIGURE = 4;
 /** Even a few failures are worth seeing, so they get this share of the figures in all. */
 const TROUBLE_SHARE_MIN = 0.2;
 const HEARTBEATS_PER_SECOND_MAX = 1.2;
 /** A heartbeat's way is short. */
 const HEARTBEAT_PACE = 0.25;
+
+/** The week's shop starts with a quarter of the default lab's traffic, so each of its requests draws more of a crowd. */
+export const crowdOf = (view: View): number => (has(view, "widths") ? WEEK_CROWD : 1);
 
 export const figuresPerSecond = (requests: number, isPlain: boolean): number =>
   (isPlain ? DOTS_PER_FIGURE : 1) *
@@ -36,14 +41,14 @@ const walked = ({ lane, flow }: Route, isPlain: boolean): Point[] =>
     ? lane.slice(0, -1)
     : lane;
 
-export function requestStreams(routes: Route[], isPlain: boolean): Stream[] {
+export function requestStreams(routes: Route[], isPlain: boolean, crowd = 1): Stream[] {
   const active = routes.filter(({ flow, street }) => flow.rate > 0 && street.length > 0);
   // A retried request is also counted at the pod that serves it.
   const total = sum(active.map(({ flow }) => (flow.outcome === "retried" ? 0 : flow.rate)));
   const failing = sum(active.map(({ flow }) => (flow.outcome === "failed" ? flow.rate : 0)));
   const weightOf = ({ flow: { outcome, rate } }: Route) =>
     outcome === "failed" ? rate * Math.max(1, (TROUBLE_SHARE_MIN * total) / failing) : rate;
-  const perWeight = figuresPerSecond(total, isPlain) / sum(active.map(weightOf));
+  const perWeight = figuresPerSecond(crowd * total, isPlain) / sum(active.map(weightOf));
   return active.map((route, i): Stream => {
     const { flow, street } = route;
     const { outcome, color } = flow;
