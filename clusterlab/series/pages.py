@@ -30,8 +30,6 @@ from simulation.lab.genesis import ENGINE
 from simulation.lab.lab import Lab
 from simulation.scenarios.runner import Snapshot
 
-NGINX_CLASS = "ingressClassName: nginx"
-
 
 @never_cache
 @require_safe
@@ -143,16 +141,7 @@ def download(request: HttpRequest, name: str = "") -> HttpResponse:
     if won is None or (name and won.step != step):
         raise Http404
     headers = {"Content-Disposition": f'attachment; filename="{SHOP_FILE}"'}
-    text = won.text if name else _warn_of_nginx(won.text)
-    return HttpResponse(text, content_type="application/yaml; charset=utf-8", headers=headers)
-
-
-def _warn_of_nginx(text: str) -> str:
-    """Someone who applies the file to a real cluster would have to install that controller."""
-    note = gettext(
-        "These Ingresses use ingress-nginx, which was retired in March 2026. In a real cluster, use another controller or the Gateway API."
-    )
-    return f"# {note}\n{text}" if NGINX_CLASS in text and note not in text else text
+    return HttpResponse(won.text, content_type="application/yaml; charset=utf-8", headers=headers)
 
 
 @never_cache

@@ -227,8 +227,8 @@ def test_the_idea_waits_for_friday_and_the_file_marks_only_the_learners_lines(cl
     assert "You wrote the rules" in response.text
     assert OWN_LINE in own and "preStop" in own and "image:" not in own
     assert "readinessProbe" not in own and "PodDisruptionBudget" not in own
-    note, _, rest = client.get("/week/shop.yaml").text.partition("\n")
-    assert note.startswith("# ") and "retired" in note and rest == shop
+    assert client.get("/week/shop.yaml").text == shop
+    assert "ingress-nginx, which was retired" in client.get("/week/shop").text
 
 
 def test_the_file_marks_one_line_for_someone_who_only_changed_one(client):
