@@ -151,7 +151,7 @@ def test_dragged_edited_and_typed_changes_all_reach_tomorrows_file(visit: Visit)
     expect(page.locator("#piece")).to_contain_text("The cluster has: Each worker")
     visitor.enter_command("kubectl apply -f shop.yaml")
     expect(page.locator("#piece")).to_contain_text("Applied")
-    read(visitor, re.compile(r"Failed requests0was \d"), "#strip")
+    expect(page.locator("#strip")).to_contain_text(re.compile(r"Failed requests0was \d"))
     visitor.enter_command("kubectl annotate deployment cart team=shop")
     expect(page.locator("[data-caption]")).to_contain_text(
         "Deployment/cart has drifted from shop.yaml"

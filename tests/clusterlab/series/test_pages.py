@@ -187,8 +187,7 @@ def test_a_win_that_was_stored_without_a_receipt_gets_one_without_numbers(client
     page = client.post("/week/start", {"day": "sunday"}, follow=True).context["page"]
 
     receipt = page["level"]["day"]["receipt"]
-    assert [each["id"] for each in receipt["stamps"]] == ["saturday", "sunday"]
-    assert receipt["report"]["trials"] == []
+    assert (receipt["outcome"], receipt["trials"]) == ("won", [])
 
 
 def test_a_day_that_was_only_looked_at_opens_with_the_shop_won_since(client):
