@@ -159,7 +159,7 @@ def test_dragged_edited_and_typed_changes_all_reach_tomorrows_file(visit: Visit)
     tap(visitor, "Run the full test")
     read(visitor, "team: shop", "#receipt")
 
-    tap(visitor, "Skip the night")
+    tap(visitor, "Mon", ".week-strip")
     tap(visitor, "web", "#morning")
     tap(visitor, "Try to prevent it")
     tap(visitor, "Editor")

@@ -1,7 +1,6 @@
 // What a win comes to: the requests saved, the cost, and what's next.
 
 import type { VNode } from "preact";
-import { takeStep } from "../../core/next-step.ts";
 import { Button } from "../../ui/button.tsx";
 import { number, t } from "../../words.js";
 import { describeCost } from "./bars.tsx";
@@ -68,15 +67,7 @@ export function Receipt({ data: { day, budget, lesson }, title, file, report, op
         </p>
       )}
       <footer>
-        {day?.tomorrow && <b>{t("Tomorrow: {subject}", day.tomorrow)}</b>}
-        {day?.night && (
-          <Button
-            look="plain"
-            onClick={() => takeStep({ href: "/week", start: "/week/start", fields: { day: day.tomorrow!.name } })}
-          >
-            {t("Skip the night")}
-          </Button>
-        )}
+        {day?.tomorrow && !day.night && <b>{t("Tomorrow: {subject}", day.tomorrow)}</b>}
         {day && (
           <Button look="plain" onClick={onReplay}>
             {t("Keep building")}
