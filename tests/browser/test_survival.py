@@ -117,6 +117,7 @@ def test_a_phone_has_room_for_three_zones_and_the_scale_buttons(visit: Visit):
 
     see_worker(visitor, "worker-1")
     expect(page.get_by_role("button", name="Scale web up")).to_be_in_viewport(ratio=1)
+    assert page.locator("[data-main]").evaluate("(it) => it.scrollWidth <= it.clientWidth")
 
 
 def test_homework_has_a_checklist_and_the_chaos_test(visit: Visit) -> None:

@@ -140,7 +140,7 @@ export class Level implements Narrator {
         id="controls"
         class={styles.bar}
         aria-label={t("Controls")}
-        data-card={(isBuilding && pieces.open && !session.panel) || undefined}
+        data-card={(isBuilding && pieces.open && this.#bench.disaster && !session.panel) || undefined}
         data-building={(isBuilding && !this.#win) || undefined}
       >
         {victims && this.#guess !== null ? (
