@@ -63,7 +63,7 @@ def test_a_job_that_didnt_pass_leaves_no_shop_and_no_night():
 
 def test_the_home_page_stays_with_the_week_until_a_job_has_work_in_it():
     learner = Candidate(task=SHIP).open()
-    assert "<h1>Seven days to Black Friday</h1>" in learner.client.get("/").text
+    assert ">Seven days to Black Friday</h1>" in learner.client.get("/").text
 
     learner.save("shop.yaml", "kind: Deployment")
     assert "Continue job 1" in learner.client.get("/").text

@@ -208,8 +208,10 @@ def test_a_native_sidecar_passes():
         },
     ]
     line = f"kubectl patch deploy raffle --type=json -p '{json.dumps(move)}'"
+    task, start = challenge(9)
 
-    assert failures(*challenge(9), line) == []
+    # The new pod has a new address, which the solution's last lines choose again.
+    assert failures(task, start, line, *task.definition.solution[-3:]) == []
 
 
 @pytest.mark.parametrize(
