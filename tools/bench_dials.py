@@ -29,7 +29,7 @@ TIME_REDRAW = """() => {
 
 
 def measure_dials(row: Callable[..., Row]) -> Iterator[Row]:
-    """Turn Black Friday's dials, whose runs are the costliest. A stop that's chosen at once hasn't been run ahead."""
+    """Turn Black Friday's dials, whose runs are the costliest. A stop that's chosen immediately hasn't been run ahead."""
     with run_site() as visit:
         visitor = visit("en-US")
         page = visitor.page

@@ -98,7 +98,7 @@ def measure_friday(row: Callable[..., Row]) -> list[Row]:
     from clusterlab.content.tasks.level import LevelTry
     from clusterlab.content.tasks.shop_file import SHOP_FILE
     from clusterlab.content.week import proof, registry, shops
-    from clusterlab.content.week.reopening import reopen
+    from clusterlab.content.week.shop_lab import reopen
     from clusterlab.garbage import collect_less_often
 
     day = registry.all_days()[-1]

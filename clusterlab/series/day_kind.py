@@ -6,7 +6,7 @@ from clusterlab.content.tasks import schema
 from clusterlab.content.tasks.level import Disaster, LevelTry
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.shop_file import SHOP_FILE, with_shop
-from clusterlab.content.week.reopening import reopen
+from clusterlab.content.week.shop_lab import reopen
 from clusterlab.practice.kinds import Opened, register, restrict
 from clusterlab.practice.models import AttemptTask
 from clusterlab.practice.survival.kind import Survival

@@ -35,7 +35,7 @@ from simulation.scenarios.script import ScriptError
 
 PROGRESS_DEADLINE = 10 * MINUTE
 FRAMED_OUTAGES = 5
-"""An outage can be shorter than the time between two frames, so each app's first few get a frame of their own."""
+"""An outage can be shorter than the time between two frames, so each app's first few get an extra frame."""
 NO_PODS_LEFT_CAUSES = {
     *("chaos-recreate", "chaos-max-unavailable", "chaos-rollout-only-pod"),
     *("chaos-drain-only-pod", "chaos-no-budget", "chaos-loose-budget"),

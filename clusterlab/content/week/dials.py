@@ -6,7 +6,7 @@ from clusterlab.content import limits
 from clusterlab.content.tasks.level import LevelTry
 from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.content.week.registry import all_days, known_shop
-from clusterlab.content.week.reopening import reopen
+from clusterlab.content.week.shop_lab import reopen
 from simulation.chaos.report import FAILED
 from simulation.formats.yaml_editor import read_documents
 from simulation.formats.yaml_loader import LoadError

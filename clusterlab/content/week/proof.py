@@ -8,8 +8,8 @@ from clusterlab.content.tasks.level import LevelTry, cost_of
 from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.content.week import dials, nights, registry, shops
 from clusterlab.content.week.loader import DAY_FILE
-from clusterlab.content.week.reopening import reopen
 from clusterlab.content.week.schema import Day
+from clusterlab.content.week.shop_lab import reopen
 from simulation.lab.genesis import Genesis
 from simulation.lab.pieces.catalog import REPLICAS
 from simulation.scenarios.player import CREATED_AT

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_POST
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of
 from clusterlab.content.tasks.schema import WEEK
-from clusterlab.content.week.reopening import reopen
+from clusterlab.content.week.shop_lab import reopen
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import TRIES, Job
 from clusterlab.labs import results
