@@ -123,11 +123,9 @@ def _require_open(row: AttemptTask, move: Move) -> None:
     if move.do in ("preview", "why") and (reason := row.withheld.cause):
         raise actions.Refusal(reason, 403)
     takes_shop = move.do in ("preview", "why") and row.task.source == WEEK
-    if len(
-        msgspec.json.encode(move)
-    ) > limits.LEVEL_MOVE_BYTES_MAX + takes_shop * FILES_BYTES_MAX or (
-        not takes_shop if move.shop else move.do == "preview"
-    ):
+    bytes_max = limits.LEVEL_MOVE_BYTES_MAX + (FILES_BYTES_MAX if takes_shop else 0)
+    is_well_formed = takes_shop if move.shop else move.do != "preview"
+    if not is_well_formed or len(msgspec.json.encode(move)) > bytes_max:
         raise actions.Refusal(
             gettext("ClusterLab couldn't read that request. Reload the page and try again."), 400
         )

@@ -68,8 +68,8 @@ export class Bench {
   }
 
   /** Work on a disaster. A trial of it that was just played needn't be run again. */
-  hold({ failure, kind, app }: Disaster, played?: Preview): void {
-    const [disaster, run] = [{ failure, kind, app }, played && toRun(played)];
+  hold({ failure, kind, app }: Disaster, played: Preview): void {
+    const [disaster, run] = [{ failure, kind, app }, toRun(played)];
     if (run?.trial.id === failure) this.#runs.set(keyOf(disaster, run.shop), run);
     this.disaster = disaster;
   }

@@ -1,6 +1,7 @@
 // The measure that explains a run: what one app's pods can serve, against what its customers ask for.
 
 import type { Moment } from "../../core/past.ts";
+import { sum } from "../../views/stage/model/scene.ts";
 
 /** The rates are in requests per second. */
 export interface Sample {
@@ -13,8 +14,6 @@ export interface Sample {
   /** How many pods get customers although they're starting, stopping or without power. */
   closed: number;
 }
-
-const sum = (values: number[]): number => values.reduce((total, each) => total + each, 0);
 
 export const capacityOf = ({ serving }: Sample, zones?: string[]): number =>
   sum(serving.filter(({ zone }) => zones?.includes(zone) ?? true).map(({ capacity }) => capacity));
