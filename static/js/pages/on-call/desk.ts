@@ -11,6 +11,7 @@ import { LabSession } from "../../workspace/lab/session.ts";
 import type { Command } from "../../workspace/terminal/shell.ts";
 import { cardOf } from "./cards.ts";
 import { sinceAlert } from "./clock.ts";
+import { Diagnosis } from "./diagnosis.ts";
 import type { Investigation } from "./investigation.ts";
 import { OpenCard } from "./open-card.ts";
 import type { Alert, Line, LineLimits, State } from "./types.ts";
@@ -31,8 +32,9 @@ export class Desk {
   /** How many changes are on their way to the server. Until they arrive, its status is out of date. */
   @tracked accessor unsentChanges = 0;
   @tracked accessor card: OpenCard | null = null;
-  /** The diagnosis so far. It also outlasts a look at the picture. */
-  @tracked accessor diagnosis = { object: "", fault: "" };
+  /** The lines that have ended, oldest first. */
+  @tracked accessor lines: Line[];
+  readonly diagnosis = new Diagnosis();
   readonly #outputs = new WeakMap<Command, string>();
   #verdict: State["status"] = "unchecked";
 
@@ -46,6 +48,7 @@ export class Desk {
     Object.assign(document.body.dataset, { lab: id, ws });
     this.shown = new Set(lines.flatMap((line) => line.shown ?? []));
     this.hasLines = lines.length > 0;
+    this.lines = lines;
     const lab = new Lab(ws, { moved: (to) => this.session.follow(to), gone: () => location.reload() });
     this.session = new LabSession(id, lab, "nodes", {
       sent: (text, _, { lines: printed, session }) =>
@@ -121,8 +124,8 @@ export class Desk {
 
   /** Submit the diagnosis, which ends the alert. */
   submit(): void {
-    const { diagnosis } = this;
-    this.lab.inputs.add(() => this.investigation.act("answer", diagnosis));
+    const { object, fault } = this.diagnosis;
+    this.lab.inputs.add(() => this.investigation.act("answer", { object, fault }));
   }
 
   /** Open Tap to build, for one object. */
@@ -180,6 +183,7 @@ export class Desk {
     this.unsentChanges += changes;
     const text = line.text.slice(0, this.limits.text).toWellFormed();
     const output = line.output.slice(0, this.limits.output).toWellFormed();
+    this.lines = [...this.lines, { ...line, ...place, text, output }];
     await this.investigation.act("record", { ...line, ...place, text, output, commands });
     this.unsentChanges -= changes;
   }

@@ -19,9 +19,10 @@ import { sinceAlert } from "./clock.ts";
 import { RouteGraph } from "./graph.tsx";
 import type { Investigation } from "./investigation.ts";
 import type { Monitor } from "./monitor.ts";
-import styles from "./on-call.module.css";
-import { faultsOf, objectName } from "./panels.tsx";
+import page from "./on-call.module.css";
+import { faultsOf, objectName } from "./question.tsx";
 import { Replay } from "./replay.ts";
+import styles from "./review.module.css";
 import { selectionOf } from "./suspects.ts";
 import { Transcript } from "./transcript.tsx";
 import type { Alert, Graph, Review } from "./types.ts";
@@ -78,7 +79,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
   );
   const content = (
     <>
-      <div id="alert" class={styles.headline}>
+      <div id="alert" class={page.headline}>
         <p data-announce>
           <b>{sentence(review.cause)}</b>
         </p>
@@ -90,7 +91,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
       </div>
       {!phone.matches && graph}
       {picture && lab?.store.loaded ? (
-        <div class={styles.replay} data-fills>
+        <div class={page.replay} data-fills>
           <ClusterPicture lab={lab} actions={null} view="nodes" isProjected={isProjected} stage={stage} />
         </div>
       ) : (
@@ -124,7 +125,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
   const retry = (alert.night ? alert.night.after : shareUrl) ? () => takeStep(again) : null;
   const wayBack = review.next_step?.kind === "alert" ? null : review.next_step;
   const footer = (
-    <form class={styles.footer} method="post" action="/on-call">
+    <form class={page.footer} method="post" action="/on-call">
       <input type="hidden" name="csrfmiddlewaretoken" value={csrfToken()} />
       {review.repeats_alert && <input type="hidden" name="alert" value={alert.name} />}
       <input type="hidden" name="after" value={investigation.url.split("/").at(-1)} />

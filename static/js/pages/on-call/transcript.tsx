@@ -8,7 +8,7 @@ import { phone } from "../../core/screen.ts";
 import { t } from "../../words.js";
 import { buttonWords } from "./button-words.ts";
 import { sinceAlert } from "./clock.ts";
-import styles from "./on-call.module.css";
+import styles from "./review.module.css";
 import type { Replay } from "./replay.ts";
 import type { Mark, MarkedLine } from "./types.ts";
 

@@ -18,7 +18,8 @@ import { Headline, hasRecovered } from "./headline.tsx";
 import type { Monitor } from "./monitor.ts";
 import { ObjectCard } from "./object-card.tsx";
 import styles from "./on-call.module.css";
-import { Builder, Hints, Question, Submit } from "./panels.tsx";
+import { Builder, Hints } from "./panels.tsx";
+import { Question, Submit } from "./question.tsx";
 import type { Alert } from "./types.ts";
 
 interface Props {
