@@ -7,8 +7,7 @@ import { sinceAlert } from "./clock.ts";
 import type { Desk } from "./desk.ts";
 import graphStyles from "./graph.module.css";
 import styles from "./on-call.module.css";
-import { objectName } from "./panels.tsx";
-import { selectionOf } from "./suspects.ts";
+import { objectName, selectionOf } from "./suspects.ts";
 
 export function Changes({ desk }: { desk: Desk }): VNode {
   const { changes, own_changes: own, opened_at: openedAt } = desk.investigation.state;

@@ -9,11 +9,8 @@ import type { Desk } from "./desk.ts";
 import shared from "./on-call.module.css";
 import { dropSecondClick } from "./panels.tsx";
 import styles from "./question.module.css";
-import { kindName } from "./suspects.ts";
+import { objectName } from "./suspects.ts";
 import type { Alert } from "./types.ts";
-
-/** Turn `Kind/name` or `Kind/namespace/name` into "Kind name". */
-export const objectName = (id: string): string => `${kindName(id.split("/")[0])} ${id.split("/").at(-1)}`;
 
 export const faultsOf = ({ faults }: Alert, object: string): Alert["faults"][string] =>
   faults[object.split("/")[0]] ?? [];

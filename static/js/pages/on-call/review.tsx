@@ -20,10 +20,10 @@ import { RouteGraph } from "./graph.tsx";
 import type { Investigation } from "./investigation.ts";
 import type { Monitor } from "./monitor.ts";
 import page from "./on-call.module.css";
-import { faultsOf, objectName } from "./question.tsx";
+import { faultsOf } from "./question.tsx";
 import { Replay } from "./replay.ts";
 import styles from "./review.module.css";
-import { selectionOf } from "./suspects.ts";
+import { objectName, selectionOf } from "./suspects.ts";
 import { Transcript } from "./transcript.tsx";
 import type { Alert, Graph, Review } from "./types.ts";
 

@@ -16,6 +16,9 @@ export const kindName = (kind: string): string =>
     StatefulSet: t("StatefulSet"),
   })[kind] ?? kind;
 
+/** Turn `Kind/name` or `Kind/namespace/name` into "Kind name". */
+export const objectName = (id: string): string => `${kindName(id.split("/")[0])} ${id.split("/").at(-1)}`;
+
 /** Return the object that `Kind/name` or `Kind/namespace/name` stands for. */
 export function selectionOf(id: string): Selection {
   const [kind, ...path] = id.split("/");
