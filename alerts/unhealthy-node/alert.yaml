@@ -8,17 +8,6 @@ innocent:
   - [kubectl label node worker-2 rack=r12]
   - [kubectl annotate node worker-3 owner=platform]
   - [kubectl label daemonset kube-proxy -n kube-system team=platform]
-suspects:
-  - Node/cp-1
-  - Node/worker-1
-  - Node/worker-2
-  - Node/worker-3
-  - Deployment/web
-  - Deployment/cart
-  - Deployment/pay
-faults:
-  Node: [no-power, kubelet-stopped, kubelet-config, runtime-stopped, out-of-disk]
-  Deployment: [image, probe, memory-limit]
 commands:
   - kubectl get <nodes|pods|deployments>
   - kubectl get pods -o wide

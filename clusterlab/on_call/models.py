@@ -56,7 +56,7 @@ class Investigation(models.Model):
     """Its Head, once the journal has a command."""
     hints = models.IntegerField(default=0)
     answer = models.JSONField(null=True)
-    """The `object` and the `fault` that the learner picked first, and whether that `is_right`."""
+    """The `object` that the learner blamed, any `others`, and whether that `is_right`. See answers.py."""
     started_at = models.DateTimeField(auto_now_add=True)
     changed_at = models.DateTimeField(null=True)
     """When its lab opened or was last used. A class controls the lab that its learner used last."""

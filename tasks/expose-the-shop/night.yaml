@@ -6,7 +6,6 @@ before:
   - [kubectl annotate httproute --all reviewed=today]
 after:
   - [kubectl label service web team=shop --overwrite]
-suspects: [Deployment/web, Deployment/web-next, Deployment/pay, StatefulSet/db, Service/web, Service/db, Secret/db, Deployment/kube-system/coredns]
 commands:
   - kubectl get <pods|services|deployments|gateways|httproutes|networkpolicies>
   - kubectl get <pods|deployments> -n kube-system

@@ -7,7 +7,6 @@ before:
   - [kubectl set image deployment/cart cart=shop.local/v2/cart:2.1]
 after:
   - [kubectl label cronjob report team=shop --overwrite]
-suspects: [Deployment/web, Deployment/web-next, StatefulSet/db, Service/web, Service/db, Secret/db, PersistentVolumeClaim/data-db-0]
 commands:
   - kubectl get <pods|deployments|statefulsets|services|pvc|cronjobs>
   - kubectl describe <deployment web|statefulset db|service db|pvc>

@@ -9,7 +9,6 @@ before:
   - [kubectl set image deployment/cart cart=shop.local/v2/cart:2.1]
 after:
   - [kubectl label service web team=shop --overwrite]
-suspects: [Service/web, Service/cart, Service/pay, Deployment/web, Deployment/cart, Deployment/pay, Deployment/kube-system/coredns]
 commands:
   - kubectl get <pods|services|deployments|endpointslices|rolebindings -o wide>
   - kubectl describe <deployment web|deployment pay|service pay|rolebinding deployers>

@@ -8,7 +8,6 @@ before:
   - [kubectl set image deployment/cart cart=shop.local/v2/cart:2.1]
 after:
   - [kubectl label service web team=shop --overwrite]
-suspects: [Ingress/shop, Service/web, Service/cart, Service/pay, Deployment/web, Deployment/cart, Deployment/pay]
 commands:
   - kubectl get <pods|services|deployments|endpointslices>
   - kubectl describe <service|deployment> <web|cart|pay>

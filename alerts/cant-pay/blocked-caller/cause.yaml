@@ -5,7 +5,7 @@ breaks:
   - >-
     kubectl patch networkpolicy pay --type=json -p
     '[{"op":"replace","path":"/spec/ingress/0/from/0/namespaceSelector/matchLabels","value":{"kubernetes.io/metadata.name":"{namespace}"}}]'
-answer: {objects: [NetworkPolicy/pay], fault: policy-source}
+answer: {objects: [NetworkPolicy/pay]}
 clues:
   allowed: [{of: NetworkPolicy/pay, field: "spec.ingress[0].from[0].namespaceSelector.matchLabels"}]
   actual:

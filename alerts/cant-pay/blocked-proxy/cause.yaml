@@ -5,7 +5,7 @@ breaks:
   - kubectl wait --for=condition=Programmed gateway/shop --timeout=3m
   - wait 5s
   - point-dns shop.local shop
-answer: {objects: [NetworkPolicy/pay], fault: policy-source}
+answer: {objects: [NetworkPolicy/pay]}
 clues:
   proxy:
     - {printed: upstream connect error}

@@ -5,7 +5,7 @@ breaks:
   - >-
     kubectl patch ingress shop --type=json -p
     '[{"op":"replace","path":"/spec/rules/0/http/paths/1/backend/service/name","value":"{wrong}"}]'
-answer: {objects: [Ingress/shop], fault: backend}
+answer: {objects: [Ingress/shop]}
 clues:
   backend:
     - {of: Ingress/shop, field: "spec.rules[0].http.paths[1].backend.service.name"}

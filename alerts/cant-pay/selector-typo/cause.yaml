@@ -3,7 +3,7 @@ easy: true
 choices:
   label: [pya, payment, payments]
 breaks: ["kubectl set selector service pay app={label}"]
-answer: {objects: [Service/pay], fault: selector}
+answer: {objects: [Service/pay]}
 clues:
   selector: [{of: Service/pay, field: spec.selector}]
 evidence: kubectl describe service pay

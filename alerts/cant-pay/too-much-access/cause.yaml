@@ -8,7 +8,7 @@ breaks:
   - wait 2m
   - kubectl annotate deployment pay scaled-by='test-cleanup.sh, run by {user}' --as {user}
   - kubectl scale deployment pay --replicas=0 --as {user}
-answer: {objects: [Deployment/pay], fault: replicas}
+answer: {objects: [Deployment/pay, RoleBinding/deployers]}
 clues:
   replicas: [{of: Deployment/pay, field: spec.replicas}]
   script: [{of: Deployment/pay, field: metadata.annotations.scaled-by}]

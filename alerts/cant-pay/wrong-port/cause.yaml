@@ -5,12 +5,13 @@ choices:
 breaks:
   - >-
     kubectl patch service pay -p '{"spec":{"ports":[{"port":80,"targetPort":{port}}]}}'
-answer: {objects: [Service/pay], fault: target-port}
+answer: {objects: [Service/pay]}
 clues:
   target:
     - {of: Service/pay, field: "spec.ports[0].targetPort"}
     - {of: Endpoints/pay, field: "subsets[0].ports[0].port"}
     - {of: EndpointSlice/pay, field: "ports[0].port"}
+    - {of: Service/pay, printed: "Endpoints ... :{port}"}
   listening:
     - {of: Deployment/pay, field: "spec.template.spec.containers[0].ports[0].containerPort"}
     - {of: Deployment/pay, log: "listening on :8080"}

@@ -5,8 +5,7 @@ breaks:
   - kubectl scale deployment pay --replicas=1
 answer:
   objects: [Service/cart]
-  fault: wide-selector
-  others: [{objects: [Deployment/pay], fault: replicas}]
+  others: [{objects: [Deployment/pay]}]
 clues:
   selector: [{of: Service/cart, field: spec.selector}]
   replicas: [{of: Deployment/pay, field: spec.replicas}]

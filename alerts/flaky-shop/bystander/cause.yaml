@@ -5,7 +5,7 @@ breaks:
   - kubectl rollout restart deployment/booking
 shows: pods("booking").exists(p, p.status == "Pending" && p.age >= 60)
 relapse: {within: 30m}
-answer: {objects: [ConfigMap/booking, Deployment/booking], fault: log-volume}
+answer: {objects: [ConfigMap/booking, Deployment/booking]}
 clues:
   full:
     - {of: Node/worker-3, status: DiskPressure True}

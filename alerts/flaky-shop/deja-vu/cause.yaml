@@ -5,7 +5,7 @@ breaks:
     '{"spec":{"schedule":"*/10 * * * *","jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"housekeeping","command":["sh","-c","psql -h db -U shop -c \"ALTER USER shop PASSWORD '\''$(date +%s | sha256sum | cut -c 1-16)'\''\""]}]}}}}}}'
 shows: pods("housekeeping").exists(p, p.age >= 60)
 relapse: {within: 11m}
-answer: {objects: [CronJob/housekeeping], fault: changes-password}
+answer: {objects: [CronJob/housekeeping]}
 clues:
   rejected:
     - {of: Deployment/web, log: password authentication failed}

@@ -7,7 +7,7 @@ breaks:
     kubectl patch configmap shop -p '{"data":{"{key}":"http://{app}:8080"}}'
   - wait 3m
   - kubectl delete $(kubectl get pods -l app=web -o name | head -1)
-answer: {objects: [ConfigMap/shop], fault: wrong-address}
+answer: {objects: [ConfigMap/shop]}
 clues:
   log: [{of: Deployment/web, log: "{app} ... i/o timeout"}]
   address: [{of: ConfigMap/shop, field: "data.{key}"}]

@@ -17,7 +17,7 @@ remains: release("shop").status != "deployed" || release("shop").values.all(name
 intact:
   release: release("shop").status == "deployed"
   home-page: received("web", "shop.local/") == 0
-answer: {objects: [Helm/shop], fault: lost-value}
+answer: {objects: [Helm/shop, Deployment/shop-web]}
 clues:
   release:
     - {printed: deployed shop-1.0.0}

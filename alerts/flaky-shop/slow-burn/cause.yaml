@@ -7,7 +7,7 @@ breaks:
 shows: pods("pay").exists(p, p.restarts > 1)
 holds: 4m
 relapse: {within: 70m}
-answer: {objects: [Deployment/pay], fault: memory-leak}
+answer: {objects: [Deployment/pay]}
 clues:
   killed: [{of: Deployment/pay, status: OOMKilled}]
   release: [{of: Deployment/pay, field: "spec.template.spec.containers[0].image"}]

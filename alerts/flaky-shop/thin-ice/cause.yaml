@@ -7,7 +7,7 @@ breaks:
   - kubectl set image deployment/web web=shop.local/v2/web:2.1
 relapse: {after: [load 135/s http://shop.local/], within: 1m}
 remains: object("Deployment", "cart").spec.template.spec.containers[0].resources.limits.cpu == "200m"
-answer: {objects: [Deployment/cart], fault: cpu-limit}
+answer: {objects: [Deployment/cart]}
 clues:
   limit: [{of: Deployment/cart, field: "spec.template.spec.containers[0].resources.limits.cpu"}]
 evidence: kubectl describe deployment cart

@@ -1,7 +1,7 @@
 lesson: one-name-for-many
 breaks: [kubectl scale deployment coredns -n kube-system --replicas=0]
 shows: failing("shop.local/orders") > 0
-answer: {objects: [Deployment/kube-system/coredns], fault: replicas}
+answer: {objects: [Deployment/kube-system/coredns]}
 clues:
   log:
     - {printed: lookup ... i/o timeout}

@@ -5,7 +5,7 @@ breaks:
     kubectl patch secret web-login -p '{"data":{"password":"b3Blbi1zZXNhbWUK"}}'
   - wait 2m
   - kubectl set image deployment/web web=shop.local/v2/web:2.1
-answer: {objects: [Secret/web-login], fault: password}
+answer: {objects: [Secret/web-login]}
 clues:
   log: [{printed: password authentication failed}]
   length: [{of: Secret/web-login, field: data.password}]

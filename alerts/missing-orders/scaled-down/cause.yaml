@@ -1,6 +1,6 @@
 lesson: run-a-statefulset
 breaks: [kubectl scale statefulset db --replicas=1]
-answer: {objects: [StatefulSet/db], fault: replicas}
+answer: {objects: [StatefulSet/db]}
 clues:
   log: [{printed: lookup db-1.db ... no such host}]
   replicas: [{of: StatefulSet/db, field: spec.replicas}]

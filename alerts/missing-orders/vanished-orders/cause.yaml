@@ -5,7 +5,7 @@ breaks:
     kubectl patch statefulset db --type=json -p
     '[{"op":"add","path":"/spec/template/spec/volumes","value":[{"name":"scratch","emptyDir":{}}]},{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/name","value":"scratch"}]'
   - kubectl rollout status statefulset/db
-answer: {objects: [StatefulSet/db], fault: volume}
+answer: {objects: [StatefulSet/db]}
 clues:
   empty:
     - {printed: No orders yet}

@@ -4,7 +4,7 @@ breaks:
     kubectl patch configmap shop -p '{"data":{"DB_HOST":"db-0.db"}}'
   - wait 2m
   - kubectl set image deployment/web web=shop.local/v2/web:2.1
-answer: {objects: [ConfigMap/shop], fault: database-host}
+answer: {objects: [ConfigMap/shop]}
 clues:
   host:
     - {of: ConfigMap/shop, field: data.DB_HOST}

@@ -3,7 +3,7 @@ breaks:
   - kubectl cordon worker-1 worker-2 worker-3
   - wait 40s
   - kubectl scale deployment web --replicas=8
-answer: {objects: [Node/worker-1, Node/worker-2, Node/worker-3], fault: cordoned}
+answer: {objects: [Node/worker-1, Node/worker-2, Node/worker-3]}
 clues:
   cordoned:
     - {of: Node/worker-1, field: spec.unschedulable}

@@ -7,7 +7,7 @@ breaks:
   - kubectl scale deployment web --replicas=8
   - power-off {one}
   - power-off {two}
-answer: {objects: ["Node/{one}", "Node/{two}"], fault: no-power}
+answer: {objects: ["Node/{one}", "Node/{two}"]}
 clues:
   quorum:
     - {printed: "etcdserver: no leader"}

@@ -7,7 +7,7 @@ breaks:
   - ssh cp-3 sed -i s/:v1.*/:{tag}/ /etc/kubernetes/manifests/kube-controller-manager.yaml
   - wait 40s
   - kubectl scale deployment web --replicas=8
-answer: {objects: [Node/cp-1, Node/cp-2, Node/cp-3], fault: manifest-image}
+answer: {objects: [Node/cp-1, Node/cp-2, Node/cp-3]}
 clues:
   failing:
     - {of: Pod/kube-system/kube-controller-manager, status: ImagePullBackOff}

@@ -7,7 +7,7 @@ breaks:
   - ssh cp-3 mv /etc/kubernetes/manifests/kube-scheduler.yaml {folder}/
   - wait 40s
   - kubectl scale deployment web --replicas=8
-answer: {objects: [Node/cp-1, Node/cp-2, Node/cp-3], fault: missing-manifest}
+answer: {objects: [Node/cp-1, Node/cp-2, Node/cp-3]}
 clues:
   absent: [{printed: kube-controller-manager, without: kube-scheduler}]
   moved:

@@ -5,7 +5,7 @@ breaks:
   - wait 40s
   - kubectl scale deployment web --replicas=8
 remains: object("HorizontalPodAutoscaler", "cart").spec.scaleTargetRef.name == "web"
-answer: {objects: [HorizontalPodAutoscaler/cart], fault: scale-target}
+answer: {objects: [HorizontalPodAutoscaler/cart]}
 clues:
   target: [{of: HorizontalPodAutoscaler/cart, field: spec.scaleTargetRef.name}]
 evidence: kubectl get hpa

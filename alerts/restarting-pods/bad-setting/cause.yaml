@@ -8,7 +8,7 @@ breaks:
   - wait 3m
   # Running pods don't read the setting again, so an innocent release gets the blame.
   - kubectl set image deployment/web web=shop.local/v2/web:2.1
-answer: {objects: [ConfigMap/shop], fault: invalid-setting}
+answer: {objects: [ConfigMap/shop]}
 clues:
   log: [{of: Deployment/web, log: "{key} must look like"}]
   setting: [{of: ConfigMap/shop, field: "data.{key}"}]

@@ -9,7 +9,7 @@ breaks:
   - >-
     kubectl patch deployment {app} -p
     '{"spec":{"template":{"spec":{"containers":[{"name":"{app}","image":"shop.local/v2/{app}:2.1","env":[{"name":"PORT","value":"{port}"}]}]}}}}'
-answer: {objects: ["Deployment/{app}"], fault: invalid-setting}
+answer: {objects: ["Deployment/{app}"]}
 clues:
   log: [{of: "Deployment/{app}", log: PORT must be a port number}]
   setting: [{of: "Deployment/{app}", field: 'spec.template.spec.containers[0].env[?(@.name=="PORT")].value'}]

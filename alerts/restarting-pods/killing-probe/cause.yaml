@@ -11,7 +11,7 @@ breaks:
   - wait 20s
   # An innocent release follows, so the previous revision has the same probe.
   - kubectl set image deployment/{app} {app}=shop.local/v2/{app}:2.1
-answer: {objects: ["Deployment/{app}"], fault: liveness-target}
+answer: {objects: ["Deployment/{app}"]}
 clues:
   probe: [{of: "Deployment/{app}", field: "spec.template.spec.containers[0].livenessProbe.httpGet"}]
   failure: [{of: "Deployment/{app}", event: "Liveness probe failed: ... {error}"}]

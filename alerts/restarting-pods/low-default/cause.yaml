@@ -7,7 +7,7 @@ breaks:
     '[{"op":"replace","path":"/spec/limits/0/default/memory","value":"{limit}"}]'
   - wait 2m
   - kubectl set image deployment/cart cart=shop.local/v2/cart:2.1
-answer: {objects: [LimitRange/defaults, Deployment/cart], fault: memory-limit}
+answer: {objects: [LimitRange/defaults, Deployment/cart]}
 clues:
   killed: [{of: Deployment/cart, status: OOMKilled}]
   default: [{of: LimitRange/defaults, field: "spec.limits[0].default.memory"}]

@@ -6,7 +6,7 @@ breaks:
     kubectl patch configmap pay -p '{"data":{"STARTUP_DELAY":"{delay}"}}'
   - wait 1m
   - kubectl set image deployment/pay pay=shop.local/v2/pay:2.1
-answer: {objects: [Deployment/pay, ConfigMap/pay], fault: slow-start}
+answer: {objects: [Deployment/pay, ConfigMap/pay]}
 clues:
   log:
     - {of: Deployment/pay, log: "warming up for {delay}"}

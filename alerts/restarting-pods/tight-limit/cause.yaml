@@ -4,7 +4,7 @@ cases:
   - {app: web, limit: 48Mi}
   - {app: pay, limit: 40Mi}
 breaks: ["kubectl set resources deployment/{app} --requests=memory={limit} --limits=memory={limit}"]
-answer: {objects: ["Deployment/{app}"], fault: memory-limit}
+answer: {objects: ["Deployment/{app}"]}
 clues:
   killed: [{of: "Deployment/{app}", status: OOMKilled}]
   limit: [{of: "Deployment/{app}", field: "spec.template.spec.containers[0].resources.limits.memory"}]

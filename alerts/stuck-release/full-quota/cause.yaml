@@ -5,7 +5,7 @@ breaks:
     kubectl patch resourcequota shop -p '{"spec":{"hard":{"pods":"8"}}}'
   - wait 2m
   - kubectl set image deployment/web web=shop.local/v2/web:2.1
-answer: {objects: [ResourceQuota/shop], fault: pod-quota}
+answer: {objects: [ResourceQuota/shop]}
 clues:
   event: [{of: Deployment/web, event: "exceeded quota: shop"}]
   usage: [{of: ResourceQuota/shop, field: status.hard.pods}]

@@ -2,7 +2,7 @@ lesson: debug-a-pod
 choices:
   image: ["shop.local/v2/web:v2.1", "shop.local/v2/wbe:2.1", "shop.locl/v2/web:2.1"]
 breaks: ["kubectl set image deployment/web web={image}"]
-answer: {objects: [Deployment/web], fault: image}
+answer: {objects: [Deployment/web]}
 clues:
   status:
     - {of: Deployment/web, status: ImagePullBackOff}

@@ -5,7 +5,7 @@ breaks:
   - >-
     kubectl patch deployment web -p
     '{"spec":{"template":{"spec":{"containers":[{"name":"web","image":"shop.local/v2/web:2.1","envFrom":[{"configMapRef":{"name":"{name}"}}]}]}}}}'
-answer: {objects: [Deployment/web], fault: missing-config}
+answer: {objects: [Deployment/web]}
 clues:
   status: [{of: Deployment/web, status: CreateContainerConfigError}]
   event: [{of: Deployment/web, event: 'configmap "{name}" not found'}]

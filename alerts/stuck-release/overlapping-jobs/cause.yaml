@@ -5,7 +5,7 @@ breaks:
     '{"spec":{"schedule":"* * * * *","jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"invoices","command":["sh","-c","trap exit TERM; echo Waiting for the bank to respond; sleep 86400 & wait"]}]}}}}}}'
   - wait 5m
   - kubectl set image deployment/web web=shop.local/v2/web:2.1
-answer: {objects: [CronJob/invoices], fault: overlap}
+answer: {objects: [CronJob/invoices]}
 intact:
   overlap: >-
     objects("CronJob").all(c, c.spec.suspend || c.spec.concurrencyPolicy != "Allow"

@@ -2,7 +2,7 @@ lesson: you-only-say-how-many
 breaks:
   - kubectl set image deployment/web web=shop.local/v2/web:2.1
   - kubectl rollout pause deployment/web
-answer: {objects: [Deployment/web], fault: paused}
+answer: {objects: [Deployment/web]}
 clues:
   paused:
     - {of: Deployment/web, field: spec.paused}

@@ -5,7 +5,7 @@ breaks:
   - >-
     kubectl patch deployment web -p
     '{"spec":{"template":{"spec":{"containers":[{"name":"web","image":"shop.local/v2/web:2.1","resources":{"requests":{"cpu":"{cpu}"}}}]}}}}'
-answer: {objects: [Deployment/web], fault: cpu-request}
+answer: {objects: [Deployment/web]}
 clues:
   event: [{of: Deployment/web, event: Insufficient cpu}]
   request: [{of: Deployment/web, field: "spec.template.spec.containers[0].resources.requests.cpu"}]

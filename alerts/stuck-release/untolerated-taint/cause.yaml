@@ -11,7 +11,7 @@ breaks:
   - >-
     kubectl patch deployment web -p
     '{"spec":{"template":{"spec":{"containers":[{"name":"web","image":"shop.local/v2/web:2.1"}],"nodeSelector":{"pool":"shop"},"tolerations":[{"key":"{key}","value":"{value}","effect":"{effect}"}]}}}}'
-answer: {objects: [Deployment/web, Node/worker-2, Node/worker-3], fault: toleration}
+answer: {objects: [Deployment/web, Node/worker-2, Node/worker-3]}
 intact:
   reserved: >-
     objects("Node", "pool=shop").all(n, "dedicated" in fieldValues("Node", n.metadata.name, "spec.taints[*].key"))

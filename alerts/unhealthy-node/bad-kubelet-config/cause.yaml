@@ -5,7 +5,7 @@ cases:
 breaks:
   - ssh {node} "sed -i.bak '{edit}' /var/lib/kubelet/config.yaml"
   - ssh {node} systemctl restart kubelet
-answer: {objects: ["Node/{node}"], fault: kubelet-config}
+answer: {objects: ["Node/{node}"]}
 clues:
   error: [{of: "Node/{node}", log: failed to load kubelet config file}]
 evidence: ssh {node} journalctl -u kubelet -n 10

@@ -2,7 +2,7 @@ lesson: who-decides-who-works
 choices:
   node: [worker-2, worker-3]
 breaks: ["ssh {node} systemctl stop containerd"]
-answer: {objects: ["Node/{node}"], fault: runtime-stopped}
+answer: {objects: ["Node/{node}"]}
 clues:
   runtime:
     - {of: "Node/{node}", status: container runtime is down}

@@ -2,7 +2,7 @@ lesson: set-requests-and-limits
 choices:
   node: [worker-2, worker-3]
 breaks: ["fill-disk {node} 92%"]
-answer: {objects: ["Node/{node}"], fault: out-of-disk}
+answer: {objects: ["Node/{node}"]}
 clues:
   full:
     - {of: "Node/{node}", status: DiskPressure True}

@@ -3,7 +3,7 @@ easy: true
 choices:
   node: [worker-2]
 breaks: ["power-off {node}"]
-answer: {objects: ["Node/{node}"], fault: no-power}
+answer: {objects: ["Node/{node}"]}
 clues:
   unreachable: [{printed: "connect to host {node} port 22: No route to host"}]
 evidence: ssh {node} systemctl status kubelet

@@ -3,7 +3,7 @@ cured_blindly: true
 choices:
   node: [worker-1, worker-2]
 breaks: ["ssh {node} systemctl stop kubelet"]
-answer: {objects: ["Node/{node}"], fault: kubelet-stopped}
+answer: {objects: ["Node/{node}"]}
 clues:
   stopped:
     - {of: "Node/{node}", log: Stopped kubelet.service}

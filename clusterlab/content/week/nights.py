@@ -67,7 +67,7 @@ def _set_in_week(day: Day, night: Night, goals: dict[str, str]) -> Setting:
 def _set_former_night(name: str, case: Case) -> Setting:
     """A stored night whose day no longer has one keeps its shop, and gets the rest from its alert."""
     day = registry.find_day(name) or registry.all_days()[-1]
-    night = Night(case.alert, case.cause, [], [], case.suspects, case.commands)
+    night = Night(case.alert, case.cause, [], [], case.commands)
     return _set_in_week(day, night, {language: text.goal for language, text in case.texts.items()})
 
 
@@ -102,7 +102,6 @@ def build_night(
         symptom=night.symptom or case.symptom,
         restored=night.restored or case.restored,
         intact={},
-        suspects=night.suspects,
         commands=[line for each in night.commands for line in expand_command(each)],
         texts=texts,
     )

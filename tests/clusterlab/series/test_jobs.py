@@ -44,7 +44,8 @@ def test_a_pass_leads_to_a_night_in_that_shop_and_the_next_job_starts_from_it():
     night = Responder("/night", client, after=SHIP)
     assert "shop.local/pay" not in night.state()["routes"]
     assert "DB_PASSWORD_FILE" in night.execute("kubectl describe deployment web")["output"]
-    review = night.enter("kubectl apply -f shop.yaml").review("Service/pay", "target-port")
+    night.enter("kubectl describe service pay", "kubectl apply -f shop.yaml")
+    review = night.review("Service/pay", "TargetPort:")
     assert all(review["verdicts"].values())
     assert client.get(night.url).context["page"]["alert"]["night"]["after"] == SHIP
 
