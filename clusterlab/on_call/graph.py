@@ -9,6 +9,7 @@ import msgspec
 from django.db import transaction
 
 from clusterlab.content.alerts.judge import RECOVERS_WITHIN
+from clusterlab.content.alerts.timing import is_hurting
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.labs import results
@@ -23,8 +24,6 @@ from simulation.scenarios.monitor import Sample, Series
 from simulation.scenarios.runner import Runner
 from simulation.trace.history import Playback
 
-SLOW_MS = 300
-"""From this mean latency on, a route's customers count as hurt. A healthy route takes about a tenth of it."""
 BLIP: Duration = 10 * SECOND
 """A shorter spell of errors, such as a rollout's, doesn't undo a recovery."""
 
@@ -72,11 +71,6 @@ def _finish(investigation: Investigation) -> Json:
         if facts := row.select_for_update().values_list("facts", flat=True).first():
             row.update(facts=facts | {"graph": msgspec.to_builtins(graph)})
     return graph
-
-
-def is_hurting(sample: Sample) -> bool:
-    """Return whether a route's customers get errors or long waits."""
-    return sample.error_percent > 0 or sample.latency_ms >= SLOW_MS
 
 
 def list_harm(series: Series, until: Instant) -> list[tuple[Instant, Instant]]:
