@@ -80,7 +80,7 @@ def _list_sightings(
         lost = "\n".join(each for each in rows if each not in line.output)
         outputs.append(lost[: limits.STORED_OUTPUT_CHARACTERS_MAX])
         for name, span in line.clues.items():
-            for witness in case.clues.get(name, [])[:1]:
+            for witness in case.witnesses.get(name, [])[:1]:
                 owner = witness.of and find_owner(world, witness.of)
                 yield Sighting(owner, read_rows(line.output, span))
     for output in outputs:

@@ -16,6 +16,7 @@ from clusterlab.labs import results
 from clusterlab.on_call import limits
 from clusterlab.on_call.effects import read_history
 from clusterlab.on_call.models import Investigation
+from clusterlab.on_call.review import Review
 from clusterlab.runtime.labs.forks import find_ancestor_at, present_time
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
@@ -63,6 +64,7 @@ def _finish(investigation: Investigation) -> Json:
     recovered_at = spells[-1][1] if spells and spells[-1][1] < graph["until"] else None
     graph["was_hurt"] = bool(spells)
     if recovered_at is not None and not (outcome and outcome.is_misdirected):
+        recovered_at = max([recovered_at, *_list_redirections(investigation)])
         lab, _ = find_ancestor_at(investigation.link.lab, recovered_at)
         since_alert = recovered_at - investigation.facts["opened_at"]
         graph["recovered_after"] = since_alert + investigation.rewound(lab.pk)
@@ -71,6 +73,15 @@ def _finish(investigation: Investigation) -> Json:
         if facts := row.select_for_update().values_list("facts", flat=True).first():
             row.update(facts=facts | {"graph": msgspec.to_builtins(graph)})
     return graph
+
+
+def _list_redirections(investigation: Investigation) -> list[Instant]:
+    """Return when each change took requests away from the wrong app, whose responses had only hidden the errors."""
+    return [
+        each.at
+        for each in Review(investigation).changes
+        if each.effect and each.effect.before.is_misdirected > each.effect.after.is_misdirected
+    ]
 
 
 def list_harm(series: Series, until: Instant) -> list[tuple[Instant, Instant]]:

@@ -128,7 +128,7 @@ class Line(models.Model):
     """The page's ID for it, so that a retry is stored once."""
     lab = models.ForeignKey(Lab, on_delete=models.SET_NULL, null=True, related_name="+")
     at = models.BigIntegerField()
-    """The lab time when it ended."""
+    """The lab time of its last journal entry. A line without one has the time at which it ended."""
     prompt = models.CharField(max_length=200, blank=True)
     text = models.TextField()
     output = models.TextField(blank=True)

@@ -6,6 +6,7 @@ breaks: ["kubectl set selector service pay app={label}"]
 answer: {objects: [Service/pay]}
 clues:
   selector: [{of: Service/pay, field: spec.selector}]
+signs: [{of: Deployment/web, log: cannot reach pay}]
 evidence: kubectl describe service pay
 shortest: [kubectl get pods --show-labels, kubectl describe service pay]
 repair: [kubectl set selector service pay app=pay]

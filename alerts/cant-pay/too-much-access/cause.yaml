@@ -13,6 +13,7 @@ clues:
   replicas: [{of: Deployment/pay, field: spec.replicas}]
   script: [{of: Deployment/pay, field: metadata.annotations.scaled-by}]
   binding: [{of: RoleBinding/deployers, field: 'subjects[?(@.name=="{user}")].name'}]
+signs: [{of: Deployment/web, log: cannot reach pay}]
 evidence: kubectl describe deployment pay
 shortest: [kubectl get deployments, kubectl describe deployment pay, kubectl get rolebindings -o wide]
 repair:

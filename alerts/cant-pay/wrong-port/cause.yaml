@@ -15,6 +15,7 @@ clues:
   listening:
     - {of: Deployment/pay, field: "spec.template.spec.containers[0].ports[0].containerPort"}
     - {of: Deployment/pay, log: "listening on :8080"}
+signs: [{of: Deployment/web, log: cannot reach pay}]
 evidence: kubectl describe service pay
 shortest: [kubectl get pods, kubectl describe service pay, kubectl describe deployment pay]
 repair:

@@ -10,6 +10,7 @@ remains: object("Deployment", "cart").spec.template.spec.containers[0].resources
 answer: {objects: [Deployment/cart]}
 clues:
   limit: [{of: Deployment/cart, field: "spec.template.spec.containers[0].resources.limits.cpu"}]
+signs: [{of: Deployment/cart, by: top, printed: "#m", at_least: 180}]
 evidence: kubectl describe deployment cart
 shortest: [kubectl top pods, kubectl describe deployment cart]
 repair: [kubectl set resources deployment/cart --limits=cpu=500m]

@@ -31,7 +31,7 @@ def check_clues(case: Case, opened: Snapshot, healthy: Snapshot) -> Iterator[str
         yield f'The shortest way doesn\'t print the clue "{name}".'
     if not earn(opened, [case.evidence]):
         yield "The evidence prints no clue."
-    if earn(healthy, case.shortest) == case.clues.keys():
+    if earn(healthy, case.shortest) >= case.clues.keys():
         yield "Every clue also appears before the fault."
     world = opened.thaw().world
     yield from _check_answer(case, opened, world)
@@ -40,7 +40,7 @@ def check_clues(case: Case, opened: Snapshot, healthy: Snapshot) -> Iterator[str
             if witness.field and find_field(world, witness) is None:
                 yield f'For the clue "{name}", {witness.of} has no field {witness.field}.'
                 continue
-            alone = replace(case, clues={name: [witness]})
+            alone = replace(case, clues={name: [witness]}, signs=[])
             list_trials = _list_field_trials if witness.field else _list_phrase_trials
             for printout, is_shown in list_trials(opened, world, witness):
                 if bool(find_clues(alone, opened, printout)) != is_shown:

@@ -26,9 +26,9 @@ def print_lines(lab: Snapshot, lines: list[str]) -> list[Printout]:
 
 def find_clues(case: Case, opening: Snapshot, printout: Printout) -> dict[str, Span]:
     """Return where each clue appears in a command's output. A field counts with the value that it had in `opening`."""
-    searches = _prepare(tuple(e for each in case.clues.values() for e in each), opening)
+    searches = _prepare(tuple(e for each in case.witnesses.values() for e in each), opening)
     found = {}
-    for name, witnesses in case.clues.items():
+    for name, witnesses in case.witnesses.items():
         spans = (span for each in witnesses for span in _find(each, *searches[each], printout))
         if span := next(spans, None):
             found[name] = span
@@ -39,7 +39,7 @@ def list_sightings(
     case: Case, opening: Snapshot, printout: Printout
 ) -> Iterator[tuple[Witness, Span]]:
     """Yield every place in a command's output that shows a clue. All of a listing shows what it lacks."""
-    searches = _prepare(tuple(e for each in case.clues.values() for e in each), opening)
+    searches = _prepare(tuple(e for each in case.witnesses.values() for e in each), opening)
     for witness, search in searches.items():
         if not any(_find(witness, *search, printout)):
             continue

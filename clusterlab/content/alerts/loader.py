@@ -90,6 +90,7 @@ def build_case(folder: Path, seed: int, stored: Iterable[tuple[str, str]] = ()) 
         commands=[line for each in alert.commands for line in expand_command(each)],
         answer=cause.answer,
         clues=cause.clues,
+        signs=cause.signs,
         evidence=cause.evidence,
         shortest=cause.shortest,
         repair=cause.repair,

@@ -96,7 +96,9 @@ def _pick_decoy(case: Case) -> list[str]:
     if not case.routes or not dice.chance(COINCIDENCE_PERCENT, 100, "coincidence", case.cause):
         return []
     # As in `label service pay` and `set image deployment/pay`.
-    guilty = [f"{e.partition('/')[0].lower()} {e.rpartition('/')[2]} " for e in case.answer.suspects]
+    guilty = [
+        f"{e.partition('/')[0].lower()} {e.rpartition('/')[2]} " for e in case.answer.suspects
+    ]
     unrelated = (
         lines
         for lines in (*case.before, *case.after)

@@ -202,7 +202,9 @@ def _prove_cause(
 
 
 def _check_guesses(place: Path, guesses: list[bool], say: Callable[[str], None]) -> list[Problem]:
-    text = f"The change nearest to the errors is the cause in {sum(guesses)} of {len(guesses)} cases."
+    text = (
+        f"The change nearest to the errors is the cause in {sum(guesses)} of {len(guesses)} cases."
+    )
     say(f"  {text}")
     if sum(guesses) <= GIVEN_AWAY_SHARE * len(guesses):
         return []

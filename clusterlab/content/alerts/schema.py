@@ -101,6 +101,8 @@ class Cause(Record):
     repair: list[str]
     setup: list[str] = []
     """Commands that follow the alert's `setup`, for a part of the healthy cluster that only this cause has."""
+    signs: list[Witness] = []
+    """What the fault does elsewhere, such as an error in a caller's log. Each counts as a clue, but none is needed."""
     easy: bool = False
     cured_blindly: bool = False
     """The blind script or a rollback to the first revisions restores service, so no course assigns this cause."""
@@ -168,6 +170,12 @@ class Case(Record):
     also: list[list[str]]
     lazy: list[LazyFix]
     texts: dict[str, CaseText]
+    signs: list[Witness] = []
+
+    @property
+    def witnesses(self) -> dict[str, list[Witness]]:
+        """The clues, and the signs as one more."""
+        return self.clues | {"signs": self.signs} if self.signs else self.clues
 
 
 def name_diagnosis(objects: Iterable[str]) -> str:

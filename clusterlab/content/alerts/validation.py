@@ -23,7 +23,7 @@ def find_mistakes(case: Case) -> Iterator[str]:
     if not all(each.objects for each in case.answer.faults):
         yield "The answer has no objects."
     yield from _check_commands(case)
-    for name, witnesses in case.clues.items():
+    for name, witnesses in case.witnesses.items():
         mistakes = [e for each in witnesses for e in _check_witness(each)]
         for mistake in mistakes if witnesses else ["It has no witness."]:
             yield f'In the clue "{name}": {mistake}'

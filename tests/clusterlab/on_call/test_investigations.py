@@ -118,6 +118,20 @@ def test_answering_from_the_wrong_app_is_harm_and_the_review_names_that_app(lear
     ]
 
 
+def test_a_fault_that_was_left_alone_is_reported_once():
+    review = Responder(link_to("cant-pay", "wrong-port")).review()
+
+    assert review["damage"] == ["The cause is still there."]
+
+
+def test_easing_one_of_two_faults_is_credited():
+    learner = Responder(link_to("flaky-shop", "busy-afternoon"))
+
+    assert marks(learner.enter("kubectl scale deploy/booking --replicas=0").review()) == [
+        ["relief", "harm"]
+    ]
+
+
 def test_an_outage_that_heals_by_itself_still_counts_as_harm(learner):
     review = learner.enter(REPAIR, "kubectl delete pods -l app=web --wait=false").review()
 

@@ -190,10 +190,9 @@ function Times({ review, graph }: { review: Review; graph: Graph | null }): VNod
       <dd>{typeof after === "number" ? stopwatch(after) : otherwise}</dd>
     </div>
   );
-  const customers = !graph ? "…" : graph.was_hurt ? t("Not yet") : t("Never hurt");
   return (
     <dl id="times" class={styles.times} data-announce>
-      {time("recovered", t("Customers recovered"), graph?.recovered_after, customers)}
+      {graph && time("recovered", t("Customers recovered"), graph.recovered_after, graph.was_hurt ? t("Not yet") : t("Never hurt"))}
       {time(
         "removed",
         review.removed_after === null ? t("Cause") : t("Cause removed"),
