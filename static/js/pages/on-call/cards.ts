@@ -62,7 +62,8 @@ const edit = (target: string): Step => ({ label: t("Edit YAML"), line: `kubectl 
 const labels = (output: string) => chosenLabels(read.field(output, "Labels"));
 
 const portFact = (): CardFact => ({
-  ...FACTS.port(), fields: ["Port", "Ports"],
+  ...FACTS.port(),
+  fields: ["Port", "Ports"],
   read: (output) =>
     read.withoutProtocol([...read.containerField(output, "Port"), ...read.containerField(output, "Ports")]),
 });
@@ -77,16 +78,23 @@ const service = ({ target, pods }: Subject): Content => ({
   term: "service",
   facts: [
     {
-      ...FACTS.selector(), fields: ["Selector"],
+      ...FACTS.selector(),
+      fields: ["Selector"],
       read: (output) => read.field(output, "Selector"),
       choices: (output) =>
         selectorChoices(pods, read.field(output, "Selector")).map((label) =>
           change(label, `kubectl set selector ${target} ${quote(label)}`),
         ),
     },
-    { name: t("Ready pods found"), term: "endpoint", fields: ["Endpoints"], read: (output) => String(read.endpointCount(output)) },
     {
-      ...FACTS.targetPort(), fields: ["TargetPort"],
+      name: t("Ready pods found"),
+      term: "endpoint",
+      fields: ["Endpoints"],
+      read: (output) => String(read.endpointCount(output)),
+    },
+    {
+      ...FACTS.targetPort(),
+      fields: ["TargetPort"],
       read: (output) => read.withoutProtocol(read.field(output, "TargetPort")),
       choices: (output) =>
         targetPortChoices(pods, read.servicePort(output)).map(([label, patch]) =>
@@ -137,7 +145,8 @@ const workload = ({ target }: Subject, rollback: Step): Content => ({
     { ...FACTS.image(), fields: ["Image"], read: (output) => read.containerField(output, "Image") },
     portFact(),
     {
-      ...FACTS.settings(), fields: ["Environment"],
+      ...FACTS.settings(),
+      fields: ["Environment"],
       // A reference to a ConfigMap or a Secret has no value to show.
       read: (output) =>
         read
@@ -156,7 +165,8 @@ const node = ({ name }: Subject): Content => ({
     { name: t("Status"), fields: ["Ready"], read: read.nodeStatus },
     { name: t("Disk and memory"), fields: ["DiskPressure", "MemoryPressure"], read: read.nodePressure },
     {
-      ...FACTS.newPods(), fields: ["Unschedulable", "Taints"],
+      ...FACTS.newPods(),
+      fields: ["Unschedulable", "Taints"],
       read: (output) =>
         describeAdmission(read.field(output, "Unschedulable")[0] === "true", read.field(output, "Taints")),
     },

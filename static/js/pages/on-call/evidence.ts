@@ -27,7 +27,7 @@ function objectsOf({ text, shown = [] }: Line): string[] {
 }
 
 /** Return the objects that some lines have shown. One that was looked at by itself comes before a listing's. */
-export const listObjects = (lines: Line[]): string[] => [
+const listShown = (lines: Line[]): string[] => [
   ...new Set(
     lines
       .map(objectsOf)
@@ -42,6 +42,12 @@ function isPodOf(pod: string, workload: string): boolean {
   return key !== undefined && pod.startsWith(`Pod/${key}-`);
 }
 
+/** Return the objects to choose from. A workload stands for its pods. */
+export function listObjects(lines: Line[]): string[] {
+  const shown = listShown(lines);
+  return shown.filter((id) => !shown.some((each) => isPodOf(id, each)));
+}
+
 /** A workload and its pods speak for each other. */
 const isKin = (a: string, b: string): boolean => a === b || isPodOf(a, b) || isPodOf(b, a);
 
@@ -49,7 +55,9 @@ const isKin = (a: string, b: string): boolean => a === b || isPodOf(a, b) || isP
 export function listLines(lines: Line[], object: string): [about: Line[], others: Line[]] {
   const printed = lines.filter(({ output }) => output.trim()).toReversed();
   // A command that printed the same again adds nothing.
-  const distinct = printed.filter((line) => line === printed.find((e) => e.text === line.text && e.output === line.output));
+  const distinct = printed.filter(
+    (line) => line === printed.find((e) => e.text === line.text && e.output === line.output),
+  );
   const about = distinct.filter((line) => objectsOf(line).some((id) => isKin(id, object)));
   return [about, distinct.filter((line) => !about.includes(line))];
 }
@@ -69,7 +77,7 @@ function readRows(output: string, fields: CardFact["fields"] = []): string[] {
 /** Return each value that the facts of an object and its kin have had, so a repair doesn't take the evidence away. */
 export function listFacts(lines: Line[], object: string): SeenFact[] {
   const found = new Map<string, SeenFact>();
-  for (const id of new Set([object, ...listObjects(lines).filter((each) => isKin(each, object))])) {
+  for (const id of new Set([object, ...listShown(lines).filter((each) => isKin(each, object))])) {
     const card = cardOf(selectionOf(id), [], []);
     for (const { name, line = card.lines[0], fields, read } of card.facts)
       for (const { key, text, output, at } of lines) {

@@ -24,7 +24,7 @@ export function Question({ desk, alert }: { desk: Desk; alert: Alert }): VNode {
     <div id="question" class={styles.question} onClickCapture={dropSecondClick}>
       <div class={`${shared.panel} ${styles.body}`}>
         <h2 ref={heading} tabIndex={-1} data-announce={Boolean(object) || undefined}>
-          {object ? t("What showed the fault in {object}?", { object: objectName(object) }) : t("Where was the fault?")}
+          {object ? t("What was wrong with {object}?", { object: objectName(object) }) : t("Where was the fault?")}
         </h2>
         {object ? <Rows key={object} desk={desk} /> : <Objects desk={desk} />}
       </div>
@@ -93,6 +93,7 @@ function Rows({ desk }: { desk: Desk }): VNode {
   const { object } = diagnosis;
   const [wantsOutput, setWantsOutput] = useState(false);
   const facts = listFacts(lines, object);
+  const unseen = listUnseen(lines, object).filter(({ name }) => !facts.some((each) => each.name === name));
   const [about, others] = listLines(lines, object);
   const time = (at: number) => <time>{sinceAlert(at, desk.investigation.state.opened_at)}</time>;
   const look = async (line: string) => (await desk.session.tools.loadTerminal()).run(line, true);
@@ -106,16 +107,18 @@ function Rows({ desk }: { desk: Desk }): VNode {
             {facts.some((each) => each !== fact && each.name === fact.name) && time(fact.at)}
           </Button>
         ))}
-        {listUnseen(lines, object).map(({ name, line }) => (
+        {unseen.map(({ name, line }) => (
           <Button key={line} title={line} onClick={() => look(line)}>
             {name ? `${name}: ${t("Find out")}` : t("Look at {object}", { object: objectName(object) })}
           </Button>
         ))}
       </div>
-      {facts.length > 0 && (
+      {facts.length ? (
         <Button look="plain" aria-expanded={wantsOutput} onClick={() => setWantsOutput(!wantsOutput)}>
-          {t("Pick from the output")}
+          {t("Pick a row of output")}
         </Button>
+      ) : (
+        about.length + others.length > 0 && <p>{t("Pick a row of output")}</p>
       )}
       {(wantsOutput || !facts.length) &&
         [...about, ...others].map((line) => (

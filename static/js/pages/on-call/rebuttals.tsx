@@ -21,7 +21,9 @@ export function Rebuttals({ answer }: { answer: Answer }): VNode {
     <>
       {rest.length > 0 && t("You pointed at {objects}.", { objects: rest.map(objectName).join(", ") })}{" "}
       {unproven
-        .map((id) => t("{object} was at fault, but the row that you picked doesn’t show it.", { object: objectName(id) }))
+        .map((id) =>
+          t("{object} was at fault, but the row that you picked doesn’t show it.", { object: objectName(id) }),
+        )
         .join(" ")}
       {rebuttals.map((each) => (
         <div key={each.object} class={styles.rebuttal} data-rebuttal={each.reason}>

@@ -192,7 +192,13 @@ function Times({ review, graph }: { review: Review; graph: Graph | null }): VNod
   );
   return (
     <dl id="times" class={styles.times} data-announce>
-      {graph && time("recovered", t("Customers recovered"), graph.recovered_after, graph.was_hurt ? t("Not yet") : t("Never hurt"))}
+      {graph &&
+        time(
+          "recovered",
+          t("Customers recovered"),
+          graph.recovered_after,
+          graph.was_hurt ? t("Not yet") : t("Never hurt"),
+        )}
       {time(
         "removed",
         review.removed_after === null ? t("Cause") : t("Cause removed"),

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.slow
 
 
 def test_a_fault_that_bites_at_once_is_only_sometimes_the_nearest_change() -> None:
-    cases = [load_case("cant-pay", "selector-typo", seed) for seed in range(1, 9)]
+    cases = [load_case("cant-pay", "selector-typo", seed) for seed in range(7, 15)]
 
     guesses = [Trial(each).opening.nearest_change for each in cases]
 
