@@ -98,7 +98,7 @@ def _advance(test: ChaosTest) -> None:
         if plan is None:
             universe, _ = snapshots.rebuild(test.cutoff)
             start, test.plan = plan_test(Snapshot.take(universe), test.rules)
-            test.cost = measure_cost(start, test.budget.unit) if test.budget else None
+            test.cost = measure_cost(start.thaw().world, test.budget.unit) if test.budget else None
         elif stored := storage.load_start(test.lab, test.id):
             test.results.append(run_failure(stored, plan.apps, plan.failures[len(test.results)]))
     except OUTAGES:

@@ -12,7 +12,7 @@ from django.db.models import QuerySet
 from clusterlab import clock
 from clusterlab.jobs import limits, queues
 from clusterlab.jobs.kinds import KINDS
-from clusterlab.jobs.models import PER_CORE, Job
+from clusterlab.jobs.models import AHEAD, PER_CORE, Job
 from clusterlab.runtime import keys
 from simulation.kernel.budget import time_slices
 
@@ -21,11 +21,16 @@ class LeaseLost(BaseException):
     """The job was canceled, or another worker has it. Handlers of ordinary errors let this through."""
 
 
+class GaveWay(BaseException):
+    """Nobody needs the job yet, and another one is waiting. Handlers of ordinary errors let this through."""
+
+
 class Lease:
     """One try of a job."""
 
     def __init__(self, job: Job) -> None:
         self.job, self.is_lost = job, False
+        self._looked_at = clock.monotonic()
 
     @property
     def row(self) -> QuerySet[Job]:
@@ -35,6 +40,14 @@ class Lease:
     def renew(self) -> None:
         """Extend the lease, or notice that it's gone."""
         self.is_lost = not self.row.update(due_at=_expiry(self.job.tries))
+
+    def is_in_the_way(self) -> bool:
+        """Return whether the job still runs ahead, while a more urgent one waits. This only looks now and then."""
+        if self.job.priority != AHEAD or clock.monotonic() < self._looked_at + limits.GIVE_WAY_S:
+            return False
+        self._looked_at = clock.monotonic()
+        urgent = queues.due().filter(queue=self.job.queue, priority__lt=AHEAD)
+        return bool(urgent.exists() and self.row.filter(priority=AHEAD).exists())
 
     @contextmanager
     def held(self) -> Iterator[None]:
@@ -65,9 +78,11 @@ _current: ContextVar[Lease | None] = ContextVar("lease", default=None)
 
 
 def check() -> None:
-    """Raise LeaseLost if the running job should stop."""
+    """Raise LeaseLost or GaveWay if the running job should stop."""
     if (lease := _current.get()) and lease.is_lost:
         raise LeaseLost
+    if lease and lease.is_in_the_way():
+        raise GaveWay
 
 
 def tries() -> int:

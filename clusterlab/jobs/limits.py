@@ -24,6 +24,9 @@ OVERDUE_EVERY_S = 10
 """A job that has waited for a minute goes first, whatever its priority. Each queue lets only one such job through in
 ten seconds, so that a backlog of them never holds up the urgent ones."""
 
+GIVE_WAY_S = 0.05
+"""How often a job that runs ahead looks for one that needs its worker."""
+
 KEPT_S = 300
 """How long a job's result or error is kept."""
 

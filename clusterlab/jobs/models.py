@@ -8,6 +8,9 @@ QUEUES = (INTERACTIVE, GRADING, TRIES, HEAVY)
 PER_CORE = (TRIES, HEAVY)
 """The queues that have a worker for each core, and give way to grading."""
 
+AHEAD = 100
+"""The priority of a job whose result nobody needs yet. It goes last, and stops for any job that has to wait."""
+
 CANCELED, WORKER_LOST, FAILED = "canceled", "worker-lost", "failed"
 
 

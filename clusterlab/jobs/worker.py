@@ -13,7 +13,7 @@ from django.db import Error, close_old_connections, connections
 from clusterlab import clock
 from clusterlab.jobs import limits, queues
 from clusterlab.jobs.kinds import AGAIN, KINDS
-from clusterlab.jobs.lease import Lease, LeaseLost, backoff_s, claim
+from clusterlab.jobs.lease import GaveWay, Lease, LeaseLost, backoff_s, claim
 from clusterlab.jobs.models import FAILED, GRADING, HEAVY, PER_CORE, QUEUES, WORKER_LOST
 from clusterlab.runtime import keys
 
@@ -63,6 +63,8 @@ def run(lease: Lease) -> None:
             result = kind.function(*msgspec.json.decode(stored))
     except LeaseLost:
         log.warning("Stopped job %s, because it was canceled or taken over", job)
+    except GaveWay:
+        _finish(lease, AGAIN)
     except Exception as problem:
         log.exception("Job %s failed", job)
         if kind.is_persistent or isinstance(problem, OUTAGES):

@@ -12,16 +12,13 @@ from django.utils.translation import get_language, gettext, override
 from clusterlab import clock
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
 from clusterlab.jobs import queues
-from clusterlab.jobs.models import Job
+from clusterlab.jobs.models import AHEAD, Job
 from clusterlab.labs import limits
 from clusterlab.runtime import keys
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.records import Json
 from simulation.scenarios.runner import TooMuchWork
 from simulation.why.sentences import render_sentence
-
-AHEAD = 100
-"""The priority of a job whose result nobody needs yet. It goes last, until someone asks for the result."""
 
 
 def refuse(text: str, status: int) -> HttpResponse:
@@ -42,7 +39,7 @@ def respond(
 
     enqueue: queues the job, with the name that it has to publish under as its ID. Only the first request calls it.
     part: the one to return, if the job publishes its result in parts.
-    waits: lets the first request wait briefly for a job that can start right away, which is faster than repeating it.
+    waits: lets the job's owner wait briefly for it, unless it's behind others, which is faster than repeating it.
     allowance: the name and size of the hourly limit that a new job counts against, if it has its own.
     is_ahead: says that nobody needs the result yet, so `enqueue` gives its job the priority AHEAD.
     """
@@ -57,15 +54,16 @@ def respond(
                 gettext("You’ve run too many tests this hour. Try again later."), TOO_MANY
             )
         job = enqueue(name)
-        # Only the head of the queue waits, so that a whole class can't occupy the server's threads.
-        if waits and queues.place_of(job) <= 1 and (content := _wait_for(_key(name, part))):
-            return _send(content)
     if job.priority == AHEAD and not is_ahead:
         job.priority = 0
         Job.objects.filter(id=name).update(priority=0)
     if job.error:
         return refuse(gettext("The replay failed because of an error on the server."), 500)
-    return JsonResponse({"place": queues.place_of(job)}, status=202)
+    place = queues.place_of(job)
+    # Only the head of the queue waits, so that a whole class can't occupy the server's threads.
+    if waits and job.owner == actor and place <= 1 and (content := _wait_for(_key(name, part))):
+        return _send(content)
+    return JsonResponse({"place": place}, status=202)
 
 
 def _send(content: bytes) -> HttpResponse:
@@ -105,10 +103,15 @@ def publish_parts(name: str, language: str, compute: Callable[[], Iterable[Json]
 
 def keep_opening(name: str) -> None:
     """Keep a published opening for later learners, and drop the oldest ones if there are too many."""
-    redis, index = keys.connection(), _key("openings")
-    pipe = redis.pipeline().zadd(index, {_key(name): clock.time()})
-    pipe.expire(index, limits.OPENING_KEPT_S).expire(_key(name), limits.OPENING_KEPT_S).execute()
-    if oldest := redis.zrange(index, 0, -limits.OPENINGS_KEPT_MAX - 1):
+    keep_latest(_key("openings"), _key(name), limits.OPENING_KEPT_S, limits.OPENINGS_KEPT_MAX)
+
+
+def keep_latest(index: str, key: str, seconds: int, most: int) -> None:
+    """Keep a key for some time as the latest of an index, and delete the oldest ones if there are too many."""
+    redis = keys.connection()
+    pipe = redis.pipeline().zadd(index, {key: clock.time()})
+    pipe.expire(index, seconds).expire(key, seconds).zrange(index, 0, -most - 1)
+    if oldest := pipe.execute()[-1]:
         redis.pipeline().zrem(index, *oldest).delete(*oldest).execute()
 
 

@@ -17,8 +17,6 @@ CLUE, RELIEF, HARM, REPAIR = "clue", "relief", "harm", "repair"
 REPAIR_HINT = 3
 FEW_FAILURES = 50
 """A smaller difference could come from timing alone, so it's neither harm nor relief."""
-RELIEF_RATIO = 1.25
-"""Easing one of two faults can leave most of the failures."""
 
 
 class Review:
@@ -116,9 +114,7 @@ class Review:
         if left and not outcome.is_restored and any(each not in outcome.damage for each in known):
             # The learner has undone something that the fault did, and that may have been its cause.
             left = [gettext("The alert was still firing.")]
-        # What the fault itself broke isn't a second problem.
-        damage = [each for each in outcome.damage if not (left and each in known)]
-        return left + [describe_damage(case, each, get_language()) for each in damage]
+        return left + [describe_damage(case, each, get_language()) for each in outcome.damage]
 
     @cached_property
     def _reversals(self) -> list[tuple[Line, Line]]:
@@ -200,7 +196,7 @@ def _fails_more(effect: Effect) -> bool:
 
 def _fails_less(effect: Effect) -> bool:
     otherwise, failed = effect.failures
-    return otherwise > RELIEF_RATIO * failed + FEW_FAILURES and not effect.after.is_misdirected
+    return otherwise > 2 * failed + FEW_FAILURES and not effect.after.is_misdirected
 
 
 def _describe_relief() -> str:

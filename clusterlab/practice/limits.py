@@ -48,3 +48,12 @@ LEVEL_MOVE_BYTES_MAX = 4_000
 
 PREVIEWS_PER_HOUR = 1_000
 """The runs that one learner's dials can ask for. Opening a dial asks for up to six, and the week takes about 100."""
+
+STEP_KEPT_S = 1_800
+"""How long the steps of a day's test are kept for the next test of the same shop."""
+
+STEP_BYTES_MAX, LARGE_STEPS_MAX = 128 * 1024, 500
+"""A shop has three large steps: its new lab, its calm lab and a recording. Together, they can't fill Redis."""
+
+SMALL_STEP_BYTES_MAX, SMALL_STEPS_MAX = 2 * 1024, 5_000
+"""A shop has a small step for each of its trials."""

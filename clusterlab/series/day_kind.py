@@ -10,9 +10,11 @@ from clusterlab.content.week.shop_lab import reopen
 from clusterlab.practice.kinds import Opened, register, restrict
 from clusterlab.practice.models import AttemptTask
 from clusterlab.practice.survival.kind import Survival
+from clusterlab.practice.survival.shared_memo import SHARED_MEMO
 from clusterlab.series import limits, next_steps, receipts, salvage, workspace
 from clusterlab.series.catalog import WEEK, find_step
 from simulation.kernel.records import Json
+from simulation.kubectl.session import DONE
 from simulation.lab.lab import Lab
 from simulation.lab.pieces.stored_limits import limit_manifests
 from simulation.scenarios.runner import Snapshot
@@ -48,11 +50,13 @@ class Day(Survival):
 
     def prepare_try(self, row: AttemptTask, lab: Lab) -> Snapshot:
         """Test the shop that would open tomorrow. If none would, the lab itself shows what's wrong."""
-        sandbox = open_sandbox(Snapshot.take_uncompressed(lab), {})
+        later = lab
         # A command that was still running when the try began counts too.
-        sandbox.lab.advance(lab.now + limits.COMMANDS_FINISH_MS)
-        shop = salvage.describe_cluster(row.task, sandbox.lab.world)
-        return reopen(row.task, lab.genesis, shop) or super().prepare_try(row, lab)
+        if any(each.stage != DONE for each in lab.sessions.state.sessions.values()):
+            later = open_sandbox(Snapshot.take_uncompressed(lab), {}).lab
+            later.advance(lab.now + limits.COMMANDS_FINISH_MS)
+        shop = salvage.describe_cluster(row.task, later)
+        return reopen(row.task, lab.genesis, shop, SHARED_MEMO) or super().prepare_try(row, lab)
 
     def keep_win(self, row: AttemptTask, lab: Lab, level: LevelTry, disaster: Disaster) -> Json:
         """Save the shop and the receipt."""

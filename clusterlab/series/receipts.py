@@ -17,14 +17,14 @@ from simulation.kernel.records import Json
 
 def keep_win(row: AttemptTask, file: str, level: LevelTry, disaster: Disaster) -> Json:
     """Save a day's win. Return the manifests for the page to write to the lab's `file`, and their new lines."""
-    world, reports = level.survival.prepared[0].thaw().world, dict[str, Json]()
+    reports = dict[str, Json]()
     # A lab that reopened from the winning shop loses nothing, so the first win's number stays.
     first = row.receipt["reports"][get_language()]["before"] if row.receipt else 0
     for language in LANGUAGES:
         with override(language):
             reports[language] = describe_result(level, disaster)
         reports[language]["before"] = max(first, disaster.worst_loss)
-    shop = save_shop(row, salvage.describe_cluster(row.task, world), reports)
+    shop = save_shop(row, salvage.describe_cluster(row.task, level.survival.lab), reports)
     return {"shop": shop, "saved": list_new_lines(file, shop)}
 
 

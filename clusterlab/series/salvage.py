@@ -1,17 +1,20 @@
 """Makes a day's shop.yaml apply to a new cluster. What doesn't apply becomes a comment, so no line is lost."""
 
+from contextlib import suppress
+
 from django.utils.translation import gettext
 
 from clusterlab.content.tasks.fresh_lab import open_fresh_lab, start_scenario
 from clusterlab.content.tasks.sandbox import SetupFailed, open_sandbox
 from clusterlab.content.tasks.schema import Task
 from clusterlab.content.tasks.shop_file import SHOP_FILE, with_shop
+from clusterlab.content.week.shop_lab import reopen
+from clusterlab.practice.survival.shared_memo import SHARED_MEMO
 from clusterlab.series import limits
 from clusterlab.series.shop_text import add_objects, comment_out, read_objects, set_aside
 from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.budget import BudgetExceeded, use_budget
 from simulation.kube.api.validation.waivers import waive_rules
-from simulation.kube.world import World
 from simulation.lab.lab import Lab
 from simulation.lab.pieces.drift import ONE_OFF_KINDS, read_cluster, save_drift
 from simulation.scenarios.runner import Runner, TooMuchWork
@@ -32,20 +35,26 @@ def make_applicable(task: Task, text: str) -> str:
     return set_aside(text, lambda each: _apply(sandbox, each) if _has_content(each) else "")
 
 
-def describe_cluster(task: Task, world: World) -> str:
+def describe_cluster(task: Task, lab: Lab) -> str:
     """Return a lab's file, changed so that it builds the same cluster again. Raise TooMuchWork."""
-    in_lab = world.outside.files.get(SHOP_FILE, "")
+    in_lab = lab.world.outside.files.get(SHOP_FILE, "")
+    # That's the usual case, and the shop's preview or its test has to open it anyway.
+    with suppress(LoadError, BudgetExceeded, RecursionError, TooMuchWork):
+        with use_budget():
+            is_current = save_drift(lab.world, in_lab) == in_lab
+        if is_current and reopen(task, lab.genesis, in_lab, SHARED_MEMO):
+            return in_lab
     text = make_applicable(task, in_lab if in_lab.strip() else task.files[SHOP_FILE])
     try:
         with use_budget():
-            live = read_cluster(world).by_identity()
+            live = read_cluster(lab.world).by_identity()
 
             def find_absence(document: str) -> str:
                 kept = {key for key in read_objects(document) if key[0] not in ONE_OFF_KINDS}
                 is_absent = kept and not kept & live.keys()
                 return _note(gettext("They weren’t in the cluster that won.")) if is_absent else ""
 
-            saved = save_drift(world, set_aside(text, find_absence))
+            saved = save_drift(lab.world, set_aside(text, find_absence))
     except BudgetExceeded, RecursionError:
         raise TooMuchWork from None
     return saved if saved == text else make_applicable(task, saved)

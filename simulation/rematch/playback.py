@@ -10,7 +10,7 @@ from simulation.kube.network.traffic.failures import OVERLOADED
 from simulation.kube.world import World
 from simulation.projection.frame import FrameFolder
 from simulation.rematch.trial import Trial
-from simulation.scenarios.recording import Recorder
+from simulation.scenarios.recording import Tape
 from simulation.scenarios.runner import Snapshot
 from simulation.trace.history import History, Playback
 from simulation.trace.replay import JournalItem
@@ -30,12 +30,12 @@ class TrialPlayback:
     """A recorded replay of a trial. Every method can raise TooMuchWork."""
 
     def __init__(
-        self, start: Snapshot, trial: Trial, lead: int = 0, recorder: Recorder | None = None
+        self, start: Snapshot, trial: Trial, lead: int = 0, tape: Tape | None = None
     ) -> None:
-        """Replay a trial, unless `recorder` followed it. `lead` is the number of setup commands, excluding waits."""
-        recorder = recorder or replay_failure(start, trial.failure, trial.result, TOPICS)
-        self.trial, self.recording = trial, recorder.finish()
-        self._history = History(start, [JournalItem(*each) for each in recorder.journal])
+        """Replay a trial, unless it's on a `tape`. `lead` is the number of setup commands, excluding waits."""
+        tape = tape or replay_failure(start, trial.failure, trial.result, TOPICS).eject()
+        self.trial, self.recording = trial, tape.read()
+        self._history = History(start, [JournalItem(*each) for each in tape.journal])
         self._start = self.recording.frames[0][0]
         self.failure_start_ms = self.recording.commands[lead][0] - self._start
         """The time at which the failure starts, relative to the start of the recording."""

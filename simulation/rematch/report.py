@@ -8,10 +8,10 @@ from simulation.chaos.report import DRAIN, NODE, ROLLOUT, TRAFFIC, App, Plan
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json
 from simulation.kube.rules.envoy_gateway import NAMESPACE
+from simulation.kube.world import World
 from simulation.rematch.match import BETTER, STUCK, WON, Match, Verdict
 from simulation.rematch.playback import TrialPlayback, describe_losses
 from simulation.rematch.trial import Trial
-from simulation.scenarios.runner import Snapshot
 from simulation.why.sentences import render_sentence
 from simulation.why.steps import sentence
 
@@ -28,7 +28,7 @@ def describe_verdict(match: Match, verdict: Verdict, translate: Translate) -> Js
     """Return how an attempt compares with the first one, and its recording."""
     outcome, trial, _, start = verdict
     app = match.weak_apps[-1].name
-    survivors = find_survivors(start, trial, match.weak_apps[-1])
+    survivors = find_survivors(start.thaw().world, trial, match.weak_apps[-1])
     headline = sentence(outcome, app=trial.worst_affected[0].name, count=trial.lost)
     if outcome == WON:
         headline = sentence("survived" if trial.lost_to_cluster else "no-loss", app=app)
@@ -75,9 +75,9 @@ def _hint(trial: Trial, translate: Translate) -> Json:
     }
 
 
-def find_survivors(start: Snapshot, trial: Trial, app: App) -> list[str]:
+def find_survivors(world: World, trial: Trial, app: App) -> list[str]:
     """Return the app's pods that the failure didn't affect. Rollouts and full drains affect every pod."""
-    world, target = start.thaw().world, trial.failure.id.rpartition("/")[2]
+    target = trial.failure.id.rpartition("/")[2]
     if trial.failure.kind == ROLLOUT or trial.failure.id == DRAIN:
         return []
     return [

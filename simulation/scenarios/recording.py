@@ -5,7 +5,9 @@ from copy import copy
 
 import msgspec
 
+from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Instant
+from simulation.lab.commands import Command
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
@@ -35,6 +37,18 @@ class Recording(msgspec.Struct):
             [(at, msgspec.Raw(msgspec.json.encode(rows))) for at, rows in filtered_deltas],
             self.commands,
         )
+
+
+class Tape(Record):
+    """A finished recording, and the commands that its lab received. MessagePack can hold it."""
+
+    content: bytes
+    """The recording as JSON."""
+    journal: list[tuple[Instant, Command, str, str]]
+
+    def read(self) -> Recording:
+        """Return the recording."""
+        return msgspec.json.decode(self.content, type=Recording)
 
 
 class Recorder:
@@ -78,6 +92,10 @@ class Recorder:
             self._command_at = now = self._lab.now
             self._recording.commands.append((now, line))
             self.due = min(self.due, now + SECOND)
+
+    def eject(self) -> Tape:
+        """Take the last frame, and return everything as a tape."""
+        return Tape(msgspec.json.encode(self.finish()), list(self.journal))
 
     def finish(self) -> Recording:
         """Take the last frame, and return the recording."""

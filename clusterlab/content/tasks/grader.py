@@ -95,7 +95,7 @@ def grade(
         kept = recordings if all(each.passed for each in results.values()) else None
         result = _run_check(task, name, start, settled, diagnosis, kept, on_played)
         if check.budget:
-            cost = measure_cost(survival.prepared[0], check.budget.unit)
+            cost = measure_cost(survival.lab.world, check.budget.unit)
             passed = result.passed and cost <= check.budget.limit
             result = replace(result, passed=passed, values=result.values | {COST: str(cost)})
         if check.survives and result.passed and (defeat := survival.find_defeat(check)):

@@ -6,6 +6,7 @@ from functools import cached_property
 from msgspec.structs import replace
 
 from clusterlab.content.tasks.grader import Grade, grade
+from clusterlab.content.tasks.memo import NO_MEMO, Memo
 from clusterlab.content.tasks.schema import COST, Budget, Definition, Task
 from clusterlab.content.tasks.settling import open_chaos_test
 from clusterlab.content.tasks.survival import rules_of
@@ -54,9 +55,9 @@ def cost_of(definition: Definition, graded: Grade) -> int | None:
 class LevelTry:
     """One design, tested on copies of its lab. Everything here can raise TooMuchWork."""
 
-    def __init__(self, task: Task, start: Snapshot, final: Snapshot) -> None:
-        self.task, self.start, self._final = task, start, final
-        self.survival = open_chaos_test(task, final, records_setup=True)
+    def __init__(self, task: Task, start: Snapshot, final: Snapshot, memo: Memo = NO_MEMO) -> None:
+        self.task, self.start, self._final, self.memo = task, start, final, memo
+        self.survival = open_chaos_test(task, final, records_setup=True, memo=memo)
         self.today = task.disasters[0].group if task.disasters else ""
         """The group of a day's own failures."""
 
@@ -65,8 +66,9 @@ class LevelTry:
         """The grade that a check would give."""
         return grade(self.task, self.start, self._final, survival=self.survival)
 
-    def grade_rules(self) -> Grade:
-        """Return the grade of the rules that need no trial."""
+    @cached_property
+    def rules_grade(self) -> Grade:
+        """The grade of the rules that need no trial."""
         definition = self.task.definition
         rules = {
             name: each
@@ -74,7 +76,11 @@ class LevelTry:
             if not (each.points or each.budget or each.survives or each.throughout)
         }
         task = replace(self.task, definition=replace(definition, checks=rules))
-        return grade(task, self.start, self._final, survival=self.survival)
+        return self.memo.recall(
+            ("rules", task.definition, self.start, self._final),
+            Grade,
+            lambda: grade(task, self.start, self._final, survival=self.survival),
+        )
 
     @cached_property
     def trials(self) -> list[Trial]:
@@ -134,7 +140,7 @@ class LevelTry:
         return self.find_trial(ranked[0].id) if ranked else None
 
     def _compare_with(self, opening: Disaster) -> Callable[[Failure], tuple[bool, ...]]:
-        world = self.survival.prepared[0].thaw().world
+        world = self.survival.lab.world
         hosts = [world.machines.get(pod.spec.node_name) for pod in pods_of(world, opening.app)]
         places = {place for each in hosts if each for place in (each.name, each.zone)}
 
@@ -164,5 +170,5 @@ class LevelTry:
     def replay(self, trial: Trial) -> TrialPlayback:
         """Return one of the trials as the page plays it."""
         lead = sum(not is_wait(line) for line in self.task.definition.chaos.during)
-        recorder = self.survival.find_recorder(trial.failure)
-        return TrialPlayback(self.survival.prepared[0], trial, lead, recorder)
+        tape = self.survival.find_tape(trial.failure)
+        return TrialPlayback(self.survival.prepared[0], trial, lead, tape)

@@ -5,6 +5,7 @@ import re
 from clusterlab.content.tasks.app_states import list_listed_workloads, read_apps
 from clusterlab.content.tasks.experiments import find_opening, forget_restarts, undo_faults
 from clusterlab.content.tasks.health import LOOK_EVERY, READY_WITHIN, watch_apps
+from clusterlab.content.tasks.memo import NO_MEMO, Memo
 from clusterlab.content.tasks.patience import is_finishing
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import Task
@@ -49,12 +50,14 @@ def _let_pods_finish(lab: Lab, apps: list[str]) -> None:
         lab.advance(lab.now + LOOK_EVERY)
 
 
-def open_chaos_test(task: Task, final: Snapshot, records_setup: bool = False) -> Survival:
+def open_chaos_test(
+    task: Task, final: Snapshot, records_setup: bool = False, memo: Memo = NO_MEMO
+) -> Survival:
     """Return a task's chaos test. It does its own settling, so it doesn't start from the lab that's at rest."""
     rules = rules_of(task.definition)
     if task.notes_opening and rules and _recover(task, sandbox := open_sandbox(final, {})):
         final = Snapshot.take_uncompressed(sandbox.lab)
-    return Survival(rules, final, records_setup, task.definition.checks, task.disasters)
+    return Survival(rules, final, records_setup, task.definition.checks, task.disasters, memo)
 
 
 def _recover(task: Task, sandbox: Runner) -> bool:

@@ -1,19 +1,26 @@
 """Checks that run the chaos test. A check's `survives` lists the kinds of failure."""
 
+import hashlib
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cached_property, partial
 from typing import Any, NamedTuple
 
+import msgspec
+
 from clusterlab.content.tasks.guard import Guard
+from clusterlab.content.tasks.memo import NO_MEMO, Memo
 from clusterlab.content.tasks.readings import read_unchanged
 from clusterlab.content.tasks.schema import ChaosSetup, Check, Definition
 from simulation.chaos.planning import plan_test
 from simulation.chaos.report import FAILED, KINDS, SURVIVED, Failure, Plan, Result, Rules, reason
-from simulation.chaos.trial_tree import Outcome, TrialTree
+from simulation.chaos.trial_tree import TrialTree
 from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Record
+from simulation.kube.world import World
+from simulation.lab.lab import Lab
 from simulation.projection.subjects import cost
 from simulation.rematch.trial import Trial
-from simulation.scenarios.recording import Recorder
+from simulation.scenarios.recording import Recorder, Recording, Tape
 from simulation.scenarios.runner import Runner, Snapshot, TooMuchWork
 
 
@@ -39,9 +46,9 @@ def rules_for(checks: Iterable[Check], chaos: ChaosSetup) -> Rules | None:
     return rules if wanted else None
 
 
-def measure_cost(start: Snapshot, unit: str) -> int:
+def measure_cost(world: World, unit: str) -> int:
     """Return the cost of the lab that the failures start from, so the pods that are tested are paid for."""
-    return int(cost.read(start.thaw().world)[unit]["amount"])
+    return int(cost.read(world)[unit]["amount"])
 
 
 class Defeat(NamedTuple):
@@ -61,6 +68,24 @@ class Breach(NamedTuple):
     values: dict[str, str]
 
 
+class _Setup(Record):
+    """What every trial starts from."""
+
+    start: Snapshot
+    plan: Plan
+    unchanged: dict[str, list[Any]]
+    """The values that each `throughout` check doesn't let change."""
+    tape: Tape | None
+
+
+class _Played(Record):
+    """A trial's result, and what its guard found."""
+
+    result: Result
+    findings: dict[str, tuple[str, dict[str, str]]]
+    tape: Tape | None = None
+
+
 class Survival:
     """The chaos test of one learner's lab. All checks share its plan and its trials."""
 
@@ -71,48 +96,83 @@ class Survival:
         records_setup: bool = False,
         checks: Mapping[str, Check] | None = None,
         scripted: Sequence[Failure] = (),
+        memo: Memo = NO_MEMO,
     ) -> None:
-        self._scripted = scripted
+        self._scripted, self._memo = scripted, memo
         self._rules, self._final = rules or Rules(is_graded=True), final
         self._records_setup = records_setup
         self._checks = {name: each for name, each in (checks or {}).items() if each.throughout}
-        self._unchanged: dict[str, list[Any]] = {}
-        self._outcomes: dict[str, Outcome[Guard]] = {}
-        self.setup_recorder: Recorder | None = None
-        """It has followed the commands in `before`, if that was asked for and they ran."""
+        self._played: dict[str, _Played] = {}
 
-    @cached_property
+    @property
     def prepared(self) -> tuple[Snapshot, Plan]:
         """The checkpoint that the failures start from, and the plan."""
-        return plan_test(
-            self._final, self._rules, on_started=self._note_start, scripted=self._scripted
-        )
+        return self._setup.start, self._setup.plan
 
-    def _note_start(self, runner: Runner) -> None:
-        self._unchanged = {name: read_unchanged(runner, e) for name, e in self._checks.items()}
-        self.setup_recorder = runner.record(()) if self._records_setup else None
+    @property
+    def setup_recording(self) -> Recording | None:
+        """The commands in `before`, if their recording was asked for and they ran."""
+        return self._setup.tape.read() if self._setup.tape else None
+
+    @cached_property
+    def lab(self) -> Lab:
+        """The lab that the failures start from. It's only for reading."""
+        return self._setup.start.thaw()
+
+    @cached_property
+    def _digest(self) -> bytes:
+        """Stands for everything that the test depends on."""
+        inputs = self._final, self._rules, self._checks, self._scripted, self._records_setup
+        return hashlib.sha256(msgspec.msgpack.encode(inputs)).digest()
+
+    @cached_property
+    def _setup(self) -> _Setup:
+        return self._memo.recall(("setup", self._digest), _Setup, self._set_up)
+
+    def _set_up(self) -> _Setup:
+        unchanged, recorders = dict[str, list[Any]](), list[Recorder]()
+
+        def note_start(runner: Runner) -> None:
+            unchanged.update((name, read_unchanged(runner, e)) for name, e in self._checks.items())
+            if self._records_setup:
+                recorders.append(runner.record(()))
+
+        start, plan = plan_test(
+            self._final, self._rules, on_started=note_start, scripted=self._scripted
+        )
+        return _Setup(start, plan, unchanged, recorders[0].eject() if recorders else None)
 
     @cached_property
     def _tree(self) -> TrialTree[Guard]:
-        start, plan = self.prepared
-        return TrialTree(start, plan, partial(Guard, self._checks, self._unchanged))
+        return TrialTree(*self.prepared, partial(Guard, self._checks, self._setup.unchanged))
 
     def run_trial(self, failure: Failure, topics: Collection[str] | None = None) -> Trial:
         """Return what one of the plan's failures does. Raise TooMuchWork.
 
         With `topics`, a trial that has yet to run is also recorded.
         """
-        if failure.id not in self._outcomes:
-            self._outcomes[failure.id] = self._tree.run(failure, topics)
-        result = self._outcomes[failure.id].result
+        if failure.id not in self._played:
+            inputs = "trial", self._digest, failure.id
+            self._played[failure.id] = played = self._memo.recall(
+                (*inputs, topics), _Played, lambda: self._play(failure, topics)
+            )
+            if played.tape:
+                self._memo.keep((*inputs, None), _Played(played.result, played.findings))
+        result = self._played[failure.id].result
         if result.why_not_tested == reason("too-much-work"):
             raise TooMuchWork
         return Trial(self.prepared[1].apps, failure, result)
 
-    def find_recorder(self, failure: Failure) -> Recorder | None:
-        """Return the recorder that followed a trial while it ran, if there was one."""
-        outcome = self._outcomes.get(failure.id)
-        return outcome.recorder if outcome else None
+    def _play(self, failure: Failure, topics: Collection[str] | None) -> _Played:
+        result, guard, recorder = self._tree.run(failure, topics)
+        # A lab that has run out of work may have stopped in the middle of an event.
+        tape = recorder.eject() if recorder and not result.why_not_tested else None
+        return _Played(result, guard.findings, tape)
+
+    def find_tape(self, failure: Failure) -> Tape | None:
+        """Return a trial's tape, if it was recorded while it ran."""
+        played = self._played.get(failure.id)
+        return played.tape if played else None
 
     def find_breach(self, name: str) -> Breach | None:
         """Return the first failure in which a check stops holding. A kind is tried until it's lost."""
@@ -120,7 +180,7 @@ class Survival:
         for failure in [] if any(each.broken for each in plan.apps) else plan.failures:
             if failure.group not in lost_kinds:
                 result = self.run_trial(failure).result
-                if found := self._outcomes[failure.id].watcher.findings.get(name):
+                if found := self._played[failure.id].findings.get(name):
                     return Breach(failure, result, *found)
                 if result.status != SURVIVED:
                     lost_kinds.add(failure.group)

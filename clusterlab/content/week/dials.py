@@ -27,15 +27,15 @@ def turn_dial(shop: str, piece: str, values: Mapping[str, Value]) -> str:
 def find_dial_to_blame(level: LevelTry, lost: Trial) -> tuple[str, list[str]] | None:
     """Return a piece and some apps, if that piece's known good setting survives the failure that was lost."""
     task, group = level.task, lost.failure.group
-    shop = level.survival.prepared[0].thaw().world.outside.files.get(SHOP_FILE, "")
+    shop = level.survival.lab.world.outside.files.get(SHOP_FILE, "")
     try:
         with use_budget():
             suspects = list(_list_differences(shop, task.definition.survival, group))
     except BudgetExceeded, RecursionError, LoadError:
         return None
     for piece, values in suspects[: limits.DIALS_TRIED_MAX]:
-        lab = reopen(task, level.start.genesis, turn_dial(shop, piece, values))
-        other = lab and LevelTry(task, level.start, lab)
+        lab = reopen(task, level.start.genesis, turn_dial(shop, piece, values), level.memo)
+        other = lab and LevelTry(task, level.start, lab, level.memo)
         # The pods may be on other nodes now, so one node's failure could miss them.
         if other and other.survives(group):
             failed = [e.name for e in lost.apps if lost.result.cells[e.key].status == FAILED]

@@ -55,13 +55,13 @@ def _describe_run(level: LevelTry, trial: Trial) -> Json:
     """Return what a day's workbench needs besides a recording: the shop, its cost, and the reason for any losses."""
     if level.task.source != WEEK:
         return {}
-    start, budget = level.survival.prepared[0], find_budget(level.task.definition)
+    world, budget = level.survival.lab.world, find_budget(level.task.definition)
     has_failed = trial.result.status == FAILED
     run = {
-        "shop": start.thaw().world.outside.files.get(SHOP_FILE, ""),
+        "shop": world.outside.files.get(SHOP_FILE, ""),
         "detail": describe_symptom(trial) if has_failed else _excuse([trial], trial),
         "broken_rule": find_broken_rule(level),
-        "cost": budget and measure_cost(start, budget[1].unit),
+        "cost": budget and measure_cost(world, budget[1].unit),
     }
     return {"run": run}
 
@@ -119,11 +119,11 @@ def _describe(verdict: Verdict, trials: list[Trial], played: Trial | None) -> Js
 
 
 def _record(level: LevelTry, trial: Trial, is_protected: bool, has_setup: bool = True) -> Json:
-    playback, recorder = level.replay(trial), level.survival.setup_recorder
+    playback, setup = level.replay(trial), level.survival.setup_recording
     overload = None if is_protected else playback.explain_overload()
     recordings = {"recording": playback.recording}
-    if recorder and has_setup:
-        recordings["setup"] = recorder.finish()
+    if setup and has_setup:
+        recordings["setup"] = setup
     if is_protected:
         recordings = {name: each.without(CAUSE_TABLES) for name, each in recordings.items()}
     captions = {"demand": words(overload) if overload else "", "beats": list(_list_beats(playback))}

@@ -14,10 +14,11 @@ from django.views.decorators.http import require_POST
 
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.level import Disaster, LevelTry, cost_of
+from clusterlab.content.tasks.memo import NO_MEMO
 from clusterlab.content.tasks.schema import WEEK
 from clusterlab.content.week.shop_lab import reopen
 from clusterlab.jobs.kinds import job
-from clusterlab.jobs.models import TRIES, Job
+from clusterlab.jobs.models import AHEAD, TRIES, Job
 from clusterlab.labs import results
 from clusterlab.labs.client_json import decode_json
 from clusterlab.practice import actions, attempts, limits, snapshots
@@ -30,6 +31,7 @@ from clusterlab.practice.survival.report import (
     describe_progress,
     describe_try,
 )
+from clusterlab.practice.survival.shared_memo import SHARED_MEMO
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
 from simulation.lab.genesis import ENGINE
@@ -84,7 +86,7 @@ def play(request: HttpRequest, id: str, number: int) -> HttpResponse:
     def enqueue(name: str) -> Job:
         cutoff = msgspec.msgpack.encode(_find_cutoff(lab, move)).hex()
         arguments = name, row.pk, text, cutoff, is_protected(), get_language()
-        priority = results.AHEAD if move.is_ahead else 0
+        priority = AHEAD if move.is_ahead else 0
         return work.enqueue(*arguments, id=name, owner=owner, priority=priority)
 
     if move.do == "opening":
@@ -162,14 +164,18 @@ def _play(
         raise Refused("why-level-reset")
     row, start = saved.task, saved.start_snapshot
     lab = snapshots.rebuild(cutoff, saved)[0] if cutoff else None
+    # Only a day's lab is ever the same as another one.
+    memo = SHARED_MEMO if row.task.source == WEEK else NO_MEMO
     if lab:
         final: Snapshot | None = kind_of(row).prepare_try(row, lab)
     else:
-        final = reopen(row.task, start.genesis, move.shop) if move.shop else _as_opening(start)
+        final = (
+            reopen(row.task, start.genesis, move.shop, memo) if move.shop else _as_opening(start)
+        )
     if final is None:
         yield {"trials": [], "steps": []}
         return
-    level = LevelTry(row.task, start, final)
+    level = LevelTry(row.task, start, final, memo)
     if move.do == "why":
         trial = level.find_trial(move.failure)
         steps = level.replay(trial).explain_outage() if trial else []

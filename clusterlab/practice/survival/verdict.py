@@ -62,7 +62,7 @@ def judge_try(
 
 def find_broken_rule(level: LevelTry) -> str:
     """Return what the first broken rule found, of those that need no trial, or ""."""
-    return next(iter(_list_findings(level.task, level.grade_rules(), is_protected=False)[0]), "")
+    return next(iter(_list_findings(level.task, level.rules_grade, is_protected=False)[0]), "")
 
 
 def _list_findings(task: Task, grade: Grade, is_protected: bool) -> tuple[list[str], list[str]]:
@@ -91,7 +91,7 @@ def _praise(level: LevelTry, trial: Trial, disaster: Disaster) -> Verdict:
     headline = words(sentence("survived" if has_losses else "no-loss", app=app.name))
     if has_losses and level.today:
         headline = gettext("Your shop stayed open.")
-    survivors = find_survivors(level.survival.prepared[0], trial, app)
+    survivors = find_survivors(level.survival.lab.world, trial, app)
     reasons = map(words, explain_win(trial, app.name, len(survivors)))
     praise = [describe_budget(budget[1], cost, True)["verdict"]] if budget else []
     return WON, headline, " ".join([*reasons, *praise])

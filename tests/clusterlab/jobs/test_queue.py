@@ -11,6 +11,7 @@ from clusterlab.chaos.jobs import start_test
 from clusterlab.jobs import lease, limits, queues, worker
 from clusterlab.jobs.kinds import AGAIN, KINDS, Kind
 from clusterlab.jobs.models import (
+    AHEAD,
     CANCELED,
     FAILED,
     GRADING,
@@ -63,6 +64,31 @@ def test_a_result_is_kept_for_a_while_without_the_arguments(define, clock):
     queues.sweep()
 
     assert queues.find(job.id) is None
+
+
+@pytest.mark.parametrize(
+    ("priority", "expected"),
+    [(AHEAD, ["began", "urgent", "began", "ended"]), (0, ["began", "ended", "urgent"])],
+)
+def test_a_job_that_runs_ahead_gives_way_unless_it_has_become_needed(
+    define, clock, priority, expected
+):
+    calls = []
+    urgent = define(calls.append)
+
+    def simulate():
+        if not calls:
+            Job.objects.update(priority=priority)
+            urgent.enqueue("urgent")
+        calls.append("began")
+        clock.advance(1)
+        charge(SLICE_WORK + 1)
+        calls.append("ended")
+
+    define(simulate).enqueue(priority=AHEAD)
+    run_jobs("tasks")
+
+    assert (calls, Job.objects.count()) == (expected, 0)
 
 
 def test_owners_take_turns_however_many_jobs_they_queue(define, clock):

@@ -7,10 +7,11 @@ import secrets
 import pytest
 
 from clusterlab.content.week import registry
-from clusterlab.jobs.models import Job
+from clusterlab.jobs.models import AHEAD, Job
 from clusterlab.labs import results
 from clusterlab.practice import actions, task_labs
 from clusterlab.practice.models import Attempt, AttemptTask
+from clusterlab.runtime import keys
 from clusterlab.series.shop_text import read_objects
 from simulation.chaos.trial_tree import TrialTree
 from simulation.lab.pieces.query import edit_dial
@@ -37,6 +38,12 @@ def play(learner):
     while not parts or "outcome" not in parts[-1]:
         parts.append(fetch(learner, **move, part=len(parts)))
     return parts
+
+
+def forget_steps():
+    """Make the next test start from nothing."""
+    redis = keys.connection()
+    redis.delete(*redis.keys(keys.recording("step:*")))
 
 
 def win_saturday():
@@ -169,6 +176,7 @@ def test_a_preview_equals_the_same_trial_in_the_full_test(name, piece, apps, sto
     learner.run("kubectl apply -f shop.yaml", "kubectl drain worker-1 --ignore-daemonsets")
 
     preview = fetch(learner, do="preview", shop=shop, disaster=disaster)
+    forget_steps()
     first, *_, verdict = play(learner)
 
     [trial] = preview["trials"]
@@ -179,9 +187,29 @@ def test_a_preview_equals_the_same_trial_in_the_full_test(name, piece, apps, sto
     assert preview["run"] == first["run"] and preview["run"]["cost"] == verdict["cost"]
 
 
+@pytest.mark.parametrize(("stop", "outcome"), [(50, "won"), (90, "lost")])
+def test_a_full_test_carries_on_from_its_preview_with_the_same_report(monkeypatch, stop, outcome):
+    learner, ran, run = Candidate(day="monday").open(), [], TrialTree.run
+    disaster = fetch(learner, do="opening")["disaster"]
+    shop = edit_dial(learner.row.task.files["shop.yaml"], "autoscaler", ["web"], stop).text
+    learner.save("shop.yaml", shop)
+    learner.run("kubectl apply -f shop.yaml")
+    cold = play(learner)
+    forget_steps()
+    fetch(learner, do="preview", shop=shop, disaster=disaster)
+    monkeypatch.setattr(TrialTree, "run", lambda *args: ran.append(args[1].script) or run(*args))
+
+    after_preview, first_ran = play(learner), ran[:1]
+    ran.clear()
+
+    assert cold[-1]["outcome"] == outcome and first_ran == ["saturday"]
+    assert cold == after_preview == play(learner) and not ran
+
+
 def test_a_days_opening_is_the_preview_of_the_mornings_shop():
     learner = Candidate(day="tuesday").open()
     opening = fetch(learner, do="opening")
+    forget_steps()
 
     preview = fetch(
         learner, do="preview", shop=opening["run"]["shop"], disaster=opening["disaster"]
@@ -207,7 +235,7 @@ def test_learners_with_the_same_shop_share_a_preview_which_waits_until_someone_n
         return who.client.post(f"{who.url}/1/play", move | more, "application/json").status_code
 
     assert ask(learner, is_ahead=True) == 202
-    assert Job.objects.get(task="practice.try").priority == results.AHEAD
+    assert Job.objects.get(task="practice.try").priority == AHEAD
     assert ask(other) == 202
     assert Job.objects.get(task="practice.try").priority == 0
     run_jobs("tasks")

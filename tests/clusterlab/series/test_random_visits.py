@@ -70,9 +70,7 @@ class Tab:
     def win(self, stays: bool) -> None:
         """The page writes the saved shop to the lab's file, unless the learner has left."""
         row = self.page.row
-        shop = receipts.save_shop(
-            row, salvage.describe_cluster(row.task, self.lab.lab.world), REPORTS
-        )
+        shop = receipts.save_shop(row, salvage.describe_cluster(row.task, self.lab.lab), REPORTS)
         if stays:
             self.files["shop.yaml"] = shop
 

@@ -36,6 +36,8 @@ export class Bench {
   readonly #runs = new Map<string, Run | null>();
   /** The shop at each stop of the open dial. */
   #stops = new Map<DialValue, string>();
+  /** The piece and the apps that those stops are for. */
+  #dial = "";
   #wanted = "";
 
   /** `onMove` is called when there's another moment to show. */
@@ -50,13 +52,15 @@ export class Bench {
       if (disaster && pieces.all.length) untracked(() => this.#draw(disaster, shop));
     });
     effect(() => {
-      const { pending, chosen, stops, reading } = pieces;
-      const { disaster } = this;
+      const { pending, open, chosen, stops, reading } = pieces;
+      const { disaster, isWaiting } = this;
       if (pending) return;
-      const stop = new AbortController();
-      this.#stops = new Map();
+      const [stop, dial] = [new AbortController(), [open?.name, ...chosen].join()];
+      // A turn leaves the same stops, and the next one needn't wait for them.
+      const wasTurned = dial === this.#dial && [...this.#stops.values()].includes(reading.shop);
+      if (!wasTurned) [this.#stops, this.#dial] = [new Map(), dial];
       // A dial edits the file, so it only predicts the cluster if the two agree.
-      if (disaster && chosen.length && !reading.drift.length)
+      if (disaster && chosen.length && !reading.drift.length && !isWaiting)
         untracked(() => this.#runAhead(disaster, stops, stop.signal).catch(() => {}));
       return () => stop.abort();
     });

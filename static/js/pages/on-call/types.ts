@@ -14,6 +14,9 @@ export interface Alert {
   routes: string[];
   /** The lines that Tap to build offers. */
   commands: string[];
+  /** Each is `Kind/name` or `Kind/namespace/name`. */
+  suspects: string[];
+  faults: Record<string, { key: string; text: string }[]>;
 }
 
 export interface Line {
@@ -63,30 +66,13 @@ export interface Advice {
   lines: string[];
 }
 
-/** Some output that speaks for an object, or shows its fault. */
-export interface Rebuttal {
-  reason: "alibi" | "fault";
-  object: string;
-  text: string;
-  rows: string[];
-}
-
-/** Objects are `Kind/name` or `Kind/namespace/name`. `object` is "" for "I don't know". */
-export interface Answer {
-  object: string;
-  others?: string[];
-  /** The objects that were at fault, but whose rows didn't show it. */
-  unproven?: string[];
-  rebuttals?: Rebuttal[];
-}
-
 export interface Review {
   cause: string;
   rule: string;
-  /** The object that was at fault. */
+  /** The suspect that was at fault. */
   object: string;
   verdicts: Record<"restored" | "explained" | "intact", boolean>;
-  answer: Answer;
+  answer: { object: string; fault: string };
   damage: string[];
   lines: MarkedLine[];
   /** The keys of the line that completed the clues, and of the one that restored service. */
