@@ -93,8 +93,8 @@ RECOGNIZABLE_SECRET_CHARACTERS_MIN = 6
 """A shorter value from a Secret can turn up in other text by chance."""
 CLUE_MATCHES_MAX = 500
 """Places in a command's output, which a browser sends, that are examined for one wording of a clue."""
-SUSPECTS_MAX = 16
-"""Objects to choose from when explaining an alert. They have to fit on a phone."""
+REBUTTAL_ROWS_MAX = 8
+"""Rows of output that a review quotes to show a fault that the learner missed."""
 ALERT_SENTENCE_WORDS_MAX = 24
 """Several of a cause's sentences share the review's screen."""
 

@@ -9,7 +9,7 @@ from clusterlab.accounts.models import Person
 from clusterlab.content.texts import Text
 from simulation.scenarios.runner import Snapshot
 
-NO_DIAGNOSIS = ("", "")
+NO_DIAGNOSIS = ()
 """The answer "I don't know"."""
 
 
@@ -17,8 +17,8 @@ class Finding(NamedTuple):
     """A learner's progress on an alert."""
 
     is_restored: bool
-    diagnosis: tuple[str, str] | None
-    """The object and the fault that they picked, once they've answered."""
+    diagnosis: tuple[str, ...] | None
+    """The objects that they blamed, once they've answered."""
     is_right: bool
 
 

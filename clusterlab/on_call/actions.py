@@ -13,7 +13,7 @@ from django.utils.translation import gettext
 from clusterlab.accounts.rate_limits import TOO_MANY, admit_lab, try_consume_as
 from clusterlab.content.alerts.clues import find_clues
 from clusterlab.content.alerts.subjects import Printout
-from clusterlab.on_call import class_rules, effects, journal, labs, limits
+from clusterlab.on_call import answers, class_rules, effects, journal, labs, limits
 from clusterlab.on_call.excerpts import shorten
 from clusterlab.on_call.models import Investigation, Line
 from clusterlab.on_call.review import REPAIR_HINT, Review
@@ -154,18 +154,15 @@ class Skip(Action):
 
 
 class Answer(Action, dict=True):
-    """Explains the alert, which ends it. An empty object means "I don't know"."""
+    """Explains the alert, which ends it. No findings means "I don't know"."""
 
-    object: str = ""
-    fault: str = ""
+    findings: Annotated[list[answers.Finding], msgspec.Meta(max_length=limits.FINDINGS_MAX)]
 
     def admit(self, request: HttpRequest, investigation: Investigation) -> None:
-        """Also mark the answer."""
-        case = investigation.case
-        faults = case.faults[self.object.partition("/")[0]] if self.object in case.suspects else []
-        if self.object and self.fault not in faults:
-            raise Refusal(gettext("That isn’t one of the choices. Reload the page."), 400)
-        self.is_right = case.answer.accepts(self.object, self.fault)
+        """Also mark the answer, which costs as much as a check."""
+        if self.findings:
+            _charge(investigation, "on-call-answer", limits.CHECKS_PER_HOUR)
+        self.answer = answers.mark_answer(investigation, self.findings)
 
     def apply(self, investigation: Investigation) -> None:
         """Only the first answer counts, and the verdicts are about the journal as it is now."""
@@ -174,11 +171,7 @@ class Answer(Action, dict=True):
         if investigation.link:
             check_journal(investigation)
         investigation.ended_at = timezone.now()
-        investigation.answer = {
-            "object": self.object,
-            "fault": self.object and self.fault,
-            "is_right": self.is_right,
-        }
+        investigation.answer = self.answer
 
 
 AnyAction = Poll | Record | Check | Hint | Undo | Skip | Answer

@@ -1,6 +1,6 @@
 """An assigned alert, as a kind of exercise. Its grade comes from the lab's journal and the stored answer.
 
-It never reads a Line, because the page reports those.
+The page reports the lines, so they only count as the evidence in that answer, and never as a repair.
 """
 
 from collections.abc import Callable
@@ -13,6 +13,7 @@ from clusterlab.content.alerts.opening import open_case
 from clusterlab.content.tasks.grader import Grade
 from clusterlab.content.tasks.schema import ALERT_PREFIX, Task
 from clusterlab.on_call import labs, views
+from clusterlab.on_call.answers import list_blamed
 from clusterlab.on_call.graded import UNANSWERED
 from clusterlab.on_call.models import Investigation
 from clusterlab.practice.kinds import Kind, Opened, register
@@ -57,7 +58,7 @@ class Alert(Kind):
         """Judge the lab as the student left it, and their diagnosis."""
         investigation = find_investigation(row)
         case, answer = investigation.case, investigation.answer or UNANSWERED
-        return grade_verdicts(case, judge(case, start, final), answer["object"], answer["fault"])
+        return grade_verdicts(judge(case, start, final), list_blamed(answer), answer["is_right"])
 
 
 def find_investigation(row: AttemptTask) -> Investigation:

@@ -18,7 +18,7 @@ from simulation.kernel.records import Json
 
 PICTURE_HINT = 1
 """The only hint that doesn't point at the cause."""
-UNANSWERED: Json = {"object": "", "fault": "", "is_right": False, "is_automatic": True}
+UNANSWERED: Json = {"object": "", "is_right": False, "is_automatic": True}
 """The answer of a student whose attempt ended first."""
 
 
@@ -87,7 +87,7 @@ def resume_investigations(attempt: Attempt, **_: object) -> None:
     """Give a reopened exam's alerts their labs back. An answer that the student gave still stands."""
     for each in Investigation.objects.filter(task__attempt=attempt).defer("opening"):
         each.link = each.task.link
-        if each.answer == UNANSWERED:
+        if each.answer and "is_automatic" in each.answer:
             each.answer = each.ended_at = None
         each.facts.pop("graph", None)
         each.save(update_fields=["link", "answer", "ended_at", "facts"])

@@ -9,12 +9,14 @@ import msgspec
 from django.db import transaction
 
 from clusterlab.content.alerts.judge import RECOVERS_WITHIN
+from clusterlab.content.alerts.timing import is_hurting
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE
 from clusterlab.labs import results
 from clusterlab.on_call import limits
 from clusterlab.on_call.effects import read_history
 from clusterlab.on_call.models import Investigation
+from clusterlab.on_call.review import Review
 from clusterlab.runtime.labs.forks import find_ancestor_at, present_time
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Json
@@ -23,8 +25,6 @@ from simulation.scenarios.monitor import Sample, Series
 from simulation.scenarios.runner import Runner
 from simulation.trace.history import Playback
 
-SLOW_MS = 300
-"""From this mean latency on, a route's customers count as hurt. A healthy route takes about a tenth of it."""
 BLIP: Duration = 10 * SECOND
 """A shorter spell of errors, such as a rollout's, doesn't undo a recovery."""
 
@@ -64,6 +64,7 @@ def _finish(investigation: Investigation) -> Json:
     recovered_at = spells[-1][1] if spells and spells[-1][1] < graph["until"] else None
     graph["was_hurt"] = bool(spells)
     if recovered_at is not None and not (outcome and outcome.is_misdirected):
+        recovered_at = max([recovered_at, *_list_redirections(investigation)])
         lab, _ = find_ancestor_at(investigation.link.lab, recovered_at)
         since_alert = recovered_at - investigation.facts["opened_at"]
         graph["recovered_after"] = since_alert + investigation.rewound(lab.pk)
@@ -74,9 +75,13 @@ def _finish(investigation: Investigation) -> Json:
     return graph
 
 
-def is_hurting(sample: Sample) -> bool:
-    """Return whether a route's customers get errors or long waits."""
-    return sample.error_percent > 0 or sample.latency_ms >= SLOW_MS
+def _list_redirections(investigation: Investigation) -> list[Instant]:
+    """Return when each change took requests away from the wrong app, whose responses had only hidden the errors."""
+    return [
+        each.at
+        for each in Review(investigation).changes
+        if each.effect and each.effect.before.is_misdirected > each.effect.after.is_misdirected
+    ]
 
 
 def list_harm(series: Series, until: Instant) -> list[tuple[Instant, Instant]]:

@@ -12,6 +12,7 @@ from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.content.texts import Text
 from clusterlab.lessons.on_call_hooks import Finding
 from clusterlab.on_call import closed_alerts, labs
+from clusterlab.on_call.answers import list_blamed
 from clusterlab.on_call.models import Investigation
 from simulation.scenarios.runner import Snapshot
 
@@ -52,7 +53,7 @@ class Hooks:
         return {
             id: Finding(
                 bool(outcome and outcome["is_restored"]),
-                answer and (answer["object"], answer["fault"]),
+                answer and list_blamed(answer),
                 bool(answer and answer["is_right"]),
             )
             for id, outcome, answer in rows.values_list("pk", "judged__outcome", "answer")

@@ -1,4 +1,4 @@
-"""An investigation's journal, which alone decides the order of changes and which of them still stand.
+"""An investigation's journal, which alone decides the order and the times of changes, and which of them still stand.
 
 Each undo moves to a fork whose own journal is numbered from 1 again. A *position* also counts the commands that
 the fork inherited, so a command has the same one in every lab that descends from it.
@@ -19,7 +19,7 @@ def list_entries(line: Line) -> list[JournalEntry]:
 
 
 def place_line(investigation: Investigation, line: Line, commands: set[str]) -> None:
-    """Give a new line its journaled commands and its position. The learner may have undone them while the line ran."""
+    """Give a new line its journaled commands, its position and its time. The learner may have undone them while the line ran."""
     found = JournalEntry.objects.filter(lab__in=investigation.labs.all(), command_id__in=commands)
     last = found.order_by("lab__created_at", "seq").defer("command").last() if commands else None
     if last is None:
@@ -27,8 +27,7 @@ def place_line(investigation: Investigation, line: Line, commands: set[str]) -> 
     line.commands = list(found.filter(lab=last.lab_id).values_list("command_id", flat=True))
     line.position = position_of(investigation, last)
     line.is_undone = not _is_standing(investigation, last)
-    if line.lab_id != last.lab_id:
-        line.lab_id, line.at = last.lab_id, last.at
+    line.lab_id, line.at = last.lab_id, last.at
 
 
 def _is_standing(investigation: Investigation, entry: JournalEntry) -> bool:

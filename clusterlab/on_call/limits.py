@@ -24,6 +24,12 @@ SHOWN_MAX = 1_000
 SHOWN_CHARACTERS_MAX = 64 * 1024
 """What's stored of their names. Real ones average about 40 characters."""
 
+FINDINGS_MAX = 3
+"""Faults that one answer can name. It's more than any cause has, so it gives nothing away."""
+
+POINTED_ROWS_MAX = 40
+"""Rows of output behind one of a card's facts."""
+
 LINES_PER_HOUR = 3_000
 CHECKS_PER_HOUR = 600
 """Lines that one learner can store, and changes that they can have checked."""

@@ -56,7 +56,7 @@ class Investigation(models.Model):
     """Its Head, once the journal has a command."""
     hints = models.IntegerField(default=0)
     answer = models.JSONField(null=True)
-    """The `object` and the `fault` that the learner picked first, and whether that `is_right`."""
+    """The `object` that the learner blamed, any `others`, and whether that `is_right`. See answers.py."""
     started_at = models.DateTimeField(auto_now_add=True)
     changed_at = models.DateTimeField(null=True)
     """When its lab opened or was last used. A class controls the lab that its learner used last."""
@@ -128,7 +128,7 @@ class Line(models.Model):
     """The page's ID for it, so that a retry is stored once."""
     lab = models.ForeignKey(Lab, on_delete=models.SET_NULL, null=True, related_name="+")
     at = models.BigIntegerField()
-    """The lab time when it ended."""
+    """The lab time of its last journal entry. A line without one has the time at which it ended."""
     prompt = models.CharField(max_length=200, blank=True)
     text = models.TextField()
     output = models.TextField(blank=True)

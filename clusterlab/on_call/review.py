@@ -17,6 +17,8 @@ CLUE, RELIEF, HARM, REPAIR = "clue", "relief", "harm", "repair"
 REPAIR_HINT = 3
 FEW_FAILURES = 50
 """A smaller difference could come from timing alone, so it's neither harm nor relief."""
+RELIEF_RATIO = 1.25
+"""Easing one of two faults can leave most of the failures."""
 
 
 class Review:
@@ -114,7 +116,9 @@ class Review:
         if left and not outcome.is_restored and any(each not in outcome.damage for each in known):
             # The learner has undone something that the fault did, and that may have been its cause.
             left = [gettext("The alert was still firing.")]
-        return left + [describe_damage(case, each, get_language()) for each in outcome.damage]
+        # What the fault itself broke isn't a second problem.
+        damage = [each for each in outcome.damage if not (left and each in known)]
+        return left + [describe_damage(case, each, get_language()) for each in damage]
 
     @cached_property
     def _reversals(self) -> list[tuple[Line, Line]]:
@@ -196,7 +200,7 @@ def _fails_more(effect: Effect) -> bool:
 
 def _fails_less(effect: Effect) -> bool:
     otherwise, failed = effect.failures
-    return otherwise > 2 * failed + FEW_FAILURES and not effect.after.is_misdirected
+    return otherwise > RELIEF_RATIO * failed + FEW_FAILURES and not effect.after.is_misdirected
 
 
 def _describe_relief() -> str:

@@ -35,11 +35,6 @@ def describe_alert(investigation: Investigation) -> Json:
         "night": _describe_night(investigation),
         "routes": case.routes,
         "commands": case.commands,
-        "suspects": case.suspects,
-        "faults": {
-            kind: [{"key": key, "text": text.faults[key]} for key in keys]
-            for kind, keys in case.faults.items()
-        },
     }
 
 

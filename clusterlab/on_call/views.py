@@ -21,6 +21,7 @@ from clusterlab.content.alerts.registry import (
     list_alerts,
     load_case,
 )
+from clusterlab.content.alerts.timing import SLOW_MS
 from clusterlab.content.variants import SEEDS
 from clusterlab.disclosure import withheld_from
 from clusterlab.jobs.models import Job
@@ -169,7 +170,7 @@ def render_investigation(
         "url": reverse("investigation", args=[found.pk]),
         "alert": state.describe_alert(found),
         "limits": state.LINE_LIMITS,
-        "slow_ms": graph.SLOW_MS,
+        "slow_ms": SLOW_MS,
         "state": state.describe_state(found, shows_review),
         "lines": [state.describe_line(each) for each in found.lines.all()],
     }

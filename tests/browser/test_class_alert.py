@@ -10,10 +10,11 @@ from tests.support.browser.classroom import Classroom
 pytestmark = pytest.mark.slow
 
 
-def explain(page, suspect, fault):
+def explain(page, suspect, fact):
     page.locator("[data-opens=question]").click()
     page.locator("#question").get_by_role("button", name=suspect, exact=True).click()
-    page.locator("#question").get_by_role("button", name=re.compile(fault)).click()
+    page.locator("#question").get_by_role("button", name="Look at").click()
+    page.locator("#question [data-fact]").filter(has_text=fact).click()
     page.get_by_role("button", name="Submit", exact=True).click()
     expect(page.get_by_text("Your review opens when your instructor reveals")).to_be_visible()
 
@@ -32,11 +33,12 @@ def test_two_students_diagnose_an_alert_and_the_projector_charts_their_answers(v
 
     for student in (mina, joon):
         student.page.locator("#terminal").click()
-        student.page.keyboard.type("kubectl set selector service pay app=pay\n")
-    expect(projector.locator("[data-progress]")).to_contain_text("2 of 2 restored service")
+        student.page.keyboard.type("kubectl get service,deployment\n")
+    joon.page.keyboard.type("kubectl set selector service pay app=pay\n")
+    expect(projector.locator("[data-progress]")).to_contain_text("1 of 2 restored service")
     expect(projector.locator("#board")).not_to_contain_text("app=pya")
-    explain(mina.page, "Service pay", "selector")
-    explain(joon.page, "Deployment pay", "image")
+    explain(mina.page, "Service pay", "app=pya")
+    explain(joon.page, "Deployment pay", "Image")
 
     room.next("Show diagnoses")
     bars = projector.locator("[data-poll] li")
@@ -52,4 +54,4 @@ def test_two_students_diagnose_an_alert_and_the_projector_charts_their_answers(v
     assert picture["width"] * picture["height"] > 1920 * 1080 / 2
     expect(joon.page.locator("#column")).to_contain_text("Not quite")
     joon.page.get_by_role("link", name="Your investigation").click()
-    expect(joon.page.locator("#review")).to_be_visible()
+    expect(joon.page.locator("[data-rebuttal]")).to_contain_text(["2/2", "app=pya"])

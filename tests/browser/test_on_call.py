@@ -59,9 +59,9 @@ def open_card(page, part, selector):
     return page.locator("#card")
 
 
-def explain(page, suspect, fault):
+def explain(page, suspect, fact):
     press(page, "원인 고르기", suspect)
-    page.locator("#question").get_by_role("button", name=fault).dblclick()
+    page.locator("#question [data-fact]").filter(has_text=fact).first.dblclick()
     # Another look at the picture doesn't discard the diagnosis.
     press(page, "닫기", "원인 고르기")
     click(page, "제출")
@@ -81,7 +81,7 @@ def test_a_beginner_solves_the_starter_causes_from_the_card_on_a_korean_phone(vi
     card.get_by_role("button", name="바꾸기").first.click()
     press(page, "app=pay")
     expect(card).to_contain_text("selector updated")
-    explain(page, "서비스 pay", "셀렉터")
+    explain(page, "서비스 pay", "찾는 레이블")
     expect(page.locator("#transcript [data-mark]")).to_contain_text(["단서", "복구"])
     expect(page.locator("#transcript")).to_contain_text("서비스 pay: 찾는 레이블")
     expect(page.locator("#replay-time")).to_be_visible()
@@ -96,7 +96,7 @@ def test_a_beginner_solves_the_starter_causes_from_the_card_on_a_korean_phone(vi
     expect(card.locator("pre")).to_contain_text("TargetPort:")
     press(page, "파드로 보내는 포트: 바꾸기", "8080")
     expect(card.locator("dd").nth(2)).to_contain_text("8080")
-    explain(page, "서비스 pay", "포트")
+    explain(page, "서비스 pay", "보내는 포트")
 
     start(visitor, "restarting-pods", "crashing-version")
     open_card(page, "pods", "[data-kind=Pod][data-phase=bad]")
@@ -113,7 +113,7 @@ def test_a_beginner_solves_the_starter_causes_from_the_card_on_a_korean_phone(vi
     expect(card.get_by_role("button", name="2번째 배포")).to_contain_text("지금과 같은 이미지")
     card.get_by_role("button", name="1번째 배포").click()
     expect(card).to_contain_text("rolled back")
-    explain(page, f"디플로이먼트 {card.locator('h2').inner_text()}", "설정 값")
+    explain(page, f"디플로이먼트 {card.locator('h2').inner_text()}", "PORT=")
 
     start(visitor, "unhealthy-node", "no-power")
     open_card(page, "nodes", "[data-kind=Node][data-key=worker-2]")
@@ -125,7 +125,7 @@ def test_a_beginner_solves_the_starter_causes_from_the_card_on_a_korean_phone(vi
     page.locator("#scene [data-kind=Node][data-key=worker-2]").click()
     card.get_by_role("button", name="전원 켜기").click()
     expect(card).to_contain_text("완료")
-    explain(page, "노드 worker-2", "전원")
+    explain(page, "노드 worker-2", "응답하지 않아요")
 
 
 def test_an_investigation_survives_a_lost_connection_an_undo_and_a_reload(visit):

@@ -5,7 +5,7 @@ from typing import Any
 
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.content.alerts.registry import find_seed, list_alerts, load_case
-from clusterlab.content.alerts.schema import Case
+from clusterlab.content.alerts.schema import Case, name_diagnosis
 from clusterlab.content.sheets.cues import LocalizedText
 from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.lessons import on_call_hooks
@@ -87,6 +87,7 @@ def describe_finding(room: Classroom, finding: Finding | None) -> dict[str, Any]
     return {
         "is_restored": finding.is_restored,
         "is_right": finding.is_right,
-        "diagnosis": finding.diagnosis
-        and {each: parse_inline(case.name_fault(*finding.diagnosis, each)) for each in case.texts},
+        "diagnosis": None
+        if finding.diagnosis is None
+        else dict.fromkeys(case.texts, parse_inline(name_diagnosis(finding.diagnosis))),
     }

@@ -5,6 +5,7 @@ Until the instructor reveals the cause, the chart depends only on what students 
 
 from collections import Counter
 from string import ascii_lowercase
+from typing import NamedTuple
 
 import msgspec
 from django.utils.translation import gettext, override
@@ -12,6 +13,7 @@ from django.utils.translation import gettext, override
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import alerts, bookmarks, lab_control, polls, self_paced
 from clusterlab.classroom.models import Classroom, Question, Vote
+from clusterlab.content.alerts.schema import name_diagnosis
 from clusterlab.content.lessons.lab_setup import build_scenario
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.content.sheets.language.draft import parse_inline
@@ -22,6 +24,20 @@ from clusterlab.transactions import unlocked
 from simulation.scenarios.runner import Snapshot
 
 UNKNOWN = "?"
+
+
+class _Pick(NamedTuple):
+    """One bar of the chart."""
+
+    objects: tuple[str, ...]
+    lacks_evidence: bool = False
+
+    @property
+    def label(self) -> str:
+        words = (
+            gettext("%(diagnosis)s (wrong evidence)") if self.lacks_evidence else "%(diagnosis)s"
+        )
+        return words % {"diagnosis": name_diagnosis(self.objects)}
 
 
 def is_chart(room: Classroom, question: Question | None) -> bool:
@@ -72,23 +88,26 @@ def _uncover(opening: Snapshot) -> tuple[Snapshot, int]:
 def _tally(room: Classroom, is_revealed: bool) -> None:
     case = alerts.case_of(room)
     findings = alerts.load_findings(room, list(room.members.filter(removed=False)))
-    right = case.answer.objects[0], case.answer.fault
+    faulty = tuple(sorted(each.objects[0] for each in case.answer.faults))
+    right = _Pick(faulty)
     # A cause can have several fair answers.
     picks = {
-        member: right if is_revealed and each.is_right else each.diagnosis
+        member: right
+        if is_revealed and each.is_right
+        else _Pick(each.diagnosis, is_revealed and each.diagnosis == faulty)
         for member, each in findings.items()
-        if each.diagnosis
+        if each.diagnosis is not None
     }
-    counts = Counter(each for each in picks.values() if each != NO_DIAGNOSIS)
+    counts = Counter(each for each in picks.values() if each.objects)
     rows = sorted(counts, key=lambda each: (-counts[each], each))[: limits.DIAGNOSES_SHOWN_MAX]
     if is_revealed and right not in rows:
         rows.append(right)
-    letters = dict(zip(rows, ascii_lowercase, strict=False)) | {NO_DIAGNOSIS: UNKNOWN}
+    letters = dict(zip(rows, ascii_lowercase, strict=False)) | {_Pick(NO_DIAGNOSIS): UNKNOWN}
     has_others = bool(counts.keys() - letters.keys())
     words = {}
     for language, text in case.texts.items():
         with override(language):
-            labels = [case.name_fault(*each, language) for each in rows]
+            labels = [each.label for each in rows]
             labels += [gettext("Something else")] * has_others
             heading = text.cause if is_revealed else gettext("What caused the alert?")
         answers = [[ascii_lowercase[n], parse_inline(each)[0]] for n, each in enumerate(labels)]

@@ -1,6 +1,6 @@
 """An alert as a task that a course can assign: one cause, and a check for each verdict."""
 
-from collections.abc import Container
+from collections.abc import Container, Sequence
 from functools import cache
 
 import msgspec
@@ -33,7 +33,9 @@ SAMPLE_SEED = 1
 FIRING, CAUSE_LEFT, DAMAGED, UNANSWERED = "firing", "cause-left", "damaged", "unanswered"
 EXPECTED = {
     RESTORED: gettext_noop("Restored: the symptom is gone and stays gone."),
-    EXPLAINED: gettext_noop("Explained: the answer names the faulty object and its fault."),
+    EXPLAINED: gettext_noop(
+        "Explained: the answer points at each faulty object, and at output that shows its fault."
+    ),
     INTACT: gettext_noop("Nothing left broken: the cause is gone, and nothing was damaged."),
 }
 FINDINGS = {
@@ -122,10 +124,9 @@ def build_task(case: Case) -> Task:
     )
 
 
-def grade_verdicts(case: Case, outcome: Outcome, suspect: str, fault: str) -> Grade:
-    """Return the grade for how a lab ended up, and for a diagnosis. An empty suspect means that there is none."""
-    is_right = case.answer.accepts(suspect, fault)
-    wrong = _diagnosis_key(suspect, fault) if suspect else UNANSWERED
+def grade_verdicts(outcome: Outcome, blamed: Sequence[str], is_right: bool) -> Grade:
+    """Return the grade for how a lab ended up, and for a diagnosis. A wrong one is filed under the objects that it blames."""
+    wrong = " ".join(blamed) or UNANSWERED
     left = CAUSE_LEFT if outcome.is_restored else FIRING
     found = {
         RESTORED: FOUND if outcome.is_restored else FIRING,
@@ -136,20 +137,10 @@ def grade_verdicts(case: Case, outcome: Outcome, suspect: str, fault: str) -> Gr
     return Grade(sum(POINTS[name] for name in checks if checks[name].passed), checks)
 
 
-def _diagnosis_key(suspect: str, fault: str) -> str:
-    return f"{suspect}:{fault}"
-
-
 def _build_text(case: Case, language: str) -> TaskText:
     text = case.texts[language]
     with override(language):
         misses = {name: {e: gettext(FINDINGS[e]) for e in keys} for name, keys in MISSES.items()}
-        misses[EXPLAINED] |= {
-            _diagnosis_key(suspect, fault): gettext("Wrong diagnosis: %(diagnosis)s")
-            % {"diagnosis": case.name_fault(suspect, fault, language)}
-            for suspect in case.suspects
-            for fault in case.faults[suspect.partition("/")[0]]
-        }
         checks = {
             name: Section(
                 0,

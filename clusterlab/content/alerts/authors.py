@@ -11,6 +11,6 @@ def name_author(line: str, kind: str, key: str) -> str:
     """Return the account that an audit log would name for a setup command's change to an object."""
     if user := IMPERSONATED_USER.search(line):
         return user[1]
-    if " set image " in line or "image.tag=" in line:
+    if " set image " in line or "image.tag=" in line or '"image":' in line:
         return PIPELINE
     return APP_TEAM if kind in APP_KINDS and key.startswith("default/") else PLATFORM_TEAM

@@ -4,7 +4,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from clusterlab.content.alerts.clues import find_clues
+from clusterlab.content.alerts.clues import find_clues, print_lines
+from clusterlab.content.alerts.diagnosis import find_owner
+from clusterlab.content.alerts.rebuttals import rebut
 from clusterlab.content.alerts.schema import Case, Witness
 from clusterlab.content.alerts.subjects import WORKLOADS, Printout, find_subject
 from clusterlab.content.alerts.wordings import (
@@ -14,7 +16,6 @@ from clusterlab.content.alerts.wordings import (
     list_described,
     split_name,
 )
-from clusterlab.content.tasks.sandbox import open_sandbox
 from simulation.kube.api.reads import list_kind
 from simulation.kube.world import World
 from simulation.scenarios.runner import Snapshot
@@ -24,21 +25,22 @@ def check_clues(case: Case, opened: Snapshot, healthy: Snapshot) -> Iterator[str
     """Yield each promise about a case's clues that doesn't hold."""
 
     def earn(lab: Snapshot, lines: list[str]) -> set[str]:
-        return {name for each in _run(lab, lines) for name in find_clues(case, opened, each)}
+        return {name for each in print_lines(lab, lines) for name in find_clues(case, opened, each)}
 
     for name in sorted(case.clues.keys() - earn(opened, case.shortest)):
         yield f'The shortest way doesn\'t print the clue "{name}".'
     if not earn(opened, [case.evidence]):
         yield "The evidence prints no clue."
-    if earn(healthy, case.shortest) == case.clues.keys():
+    if earn(healthy, case.shortest) >= case.clues.keys():
         yield "Every clue also appears before the fault."
     world = opened.thaw().world
+    yield from _check_answer(case, opened, world)
     for name, witnesses in case.clues.items():
         for witness in (each for each in witnesses if each.of and not each.printed):
             if witness.field and find_field(world, witness) is None:
                 yield f'For the clue "{name}", {witness.of} has no field {witness.field}.'
                 continue
-            alone = replace(case, clues={name: [witness]})
+            alone = replace(case, clues={name: [witness]}, signs=[])
             list_trials = _list_field_trials if witness.field else _list_phrase_trials
             for printout, is_shown in list_trials(opened, world, witness):
                 if bool(find_clues(alone, opened, printout)) != is_shown:
@@ -46,10 +48,12 @@ def check_clues(case: Case, opened: Snapshot, healthy: Snapshot) -> Iterator[str
                     yield f'"{printout.text}" {verb} the clue "{name}".'
 
 
-def _run(lab: Snapshot, lines: list[str]) -> list[Printout]:
-    results = zip(lines, open_sandbox(lab, {}).run(lines), strict=True)
-    # The player echoes each command first.
-    return [Printout(line, output.partition("\n")[2]) for line, (_, output) in results]
+def _check_answer(case: Case, opened: Snapshot, world: World) -> Iterator[str]:
+    for name in case.answer.suspects:
+        if find_owner(world, name) != name:
+            yield f"The answer's {name} isn't an object that a learner can blame."
+    if len(rebut(case, opened, world, [])) < len(case.answer.faults):
+        yield "The shortest way doesn't print a row that shows each fault."
 
 
 def _list_formats(kind: str, namespace: str, name: str = "") -> list[str]:
@@ -71,13 +75,13 @@ def _list_field_trials(
     is_described = bool(list_described(world, witness))
     path = f"kubectl get {kind.lower()} {name} -n {namespace} -o jsonpath='{{.{witness.field}}}'"
     lines = [*_list_formats(kind, namespace, name), *_list_formats(kind, namespace), path]
-    for each in _run(opened, lines):
+    for each in print_lines(opened, lines):
         if is_described or "describe" not in each.text:
             yield each, True
     peers = (e.metadata for e in list_kind(world, kind) if e.metadata.namespace in (namespace, ""))
     if neighbor := next((each.name for each in peers if not subject.is_named(each.name)), None):
         yield from (
-            (each, False) for each in _run(opened, _list_formats(kind, namespace, neighbor))
+            (each, False) for each in print_lines(opened, _list_formats(kind, namespace, neighbor))
         )
 
 
@@ -95,7 +99,7 @@ def _list_phrase_trials(
     if witness.event:
         lines += [f"kubectl get events -n {namespace}{e}" for e in ("", " -o yaml", " -o json")]
     parts = _letters(witness.phrase.replace(NUMBER, GAP)).split(GAP)
-    for each in _run(opened, lines):
+    for each in print_lines(opened, lines):
         if witness.times == 1 and all(part in _letters(each.output) for part in parts):
             yield each, True
 

@@ -4,25 +4,49 @@ from collections.abc import Iterator
 from functools import lru_cache
 from itertools import islice
 
+from msgspec.structs import replace
+
 from clusterlab.content import limits
 from clusterlab.content.alerts.schema import Case, Witness
 from clusterlab.content.alerts.subjects import Printout, Subject, find_subject
 from clusterlab.content.alerts.wordings import Wording, list_wordings
+from clusterlab.content.tasks.sandbox import open_sandbox
 from simulation.scenarios.runner import Snapshot
 
 Span = tuple[int, int]
 Search = tuple[Subject | None, list[Wording]]
 
 
+def print_lines(lab: Snapshot, lines: list[str]) -> list[Printout]:
+    """Return what some lines print in a copy of a lab."""
+    results = zip(lines, open_sandbox(lab, {}).run(lines), strict=True)
+    # The player echoes each command first.
+    return [Printout(line, output.partition("\n")[2]) for line, (_, output) in results]
+
+
 def find_clues(case: Case, opening: Snapshot, printout: Printout) -> dict[str, Span]:
     """Return where each clue appears in a command's output. A field counts with the value that it had in `opening`."""
-    searches = _prepare(tuple(e for each in case.clues.values() for e in each), opening)
+    searches = _prepare(tuple(e for each in case.witnesses.values() for e in each), opening)
     found = {}
-    for name, witnesses in case.clues.items():
+    for name, witnesses in case.witnesses.items():
         spans = (span for each in witnesses for span in _find(each, *searches[each], printout))
         if span := next(spans, None):
             found[name] = span
     return found
+
+
+def list_sightings(
+    case: Case, opening: Snapshot, printout: Printout
+) -> Iterator[tuple[Witness, Span]]:
+    """Yield every place in a command's output that shows a clue. All of a listing shows what it lacks."""
+    searches = _prepare(tuple(e for each in case.witnesses.values() for e in each), opening)
+    for witness, search in searches.items():
+        if not any(_find(witness, *search, printout)):
+            continue
+        if witness.without:
+            yield witness, (0, len(printout.output))
+        else:
+            yield from ((witness, e) for e in _find(replace(witness, times=1), *search, printout))
 
 
 @lru_cache(maxsize=limits.CACHED_BASELINES_MAX)

@@ -87,11 +87,10 @@ def build_case(folder: Path, seed: int, stored: Iterable[tuple[str, str]] = ()) 
         remains=cause.remains,
         may_break={fill(key, variables): why for key, why in cause.may_break.items()},
         intact=alert.intact | cause.intact,
-        suspects=alert.suspects,
-        faults=alert.faults,
         commands=[line for each in alert.commands for line in expand_command(each)],
         answer=cause.answer,
         clues=cause.clues,
+        signs=cause.signs,
         evidence=cause.evidence,
         shortest=cause.shortest,
         repair=cause.repair,
@@ -149,7 +148,6 @@ def _read_case_texts(
             hint=of_cause.get("hint", ""),
             repair=of_cause.get("repair", ""),
             rule=of_cause.get("rule", ""),
-            faults=_merge("faults", common, alert),
             damage=_merge("intact", common, alert, cause),
         )
     return texts

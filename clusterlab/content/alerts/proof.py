@@ -30,6 +30,8 @@ from simulation.scenarios.script import ScriptError
 TAKES_LONG = "wait 20m"
 """A slow learner. Back-offs grow in that time, and deadlines pass."""
 BLIND_SHARE_OF_ALERT, BLIND_SHARE_OF_ALL = Fraction(1, 2), Fraction(1, 3)
+GIVEN_AWAY_SHARE = Fraction(1, 2)
+"""Of the cases with errors, those in which the change nearest to the errors is the cause."""
 
 
 def find_causes(path: Path) -> list[Path]:
@@ -148,11 +150,12 @@ def prove_alerts(
     """Prove some causes, and the blind cure rate. Problems name their files by absolute paths."""
     problems: list[Problem] = []
     cured: set[Path] = set()
+    guesses: list[bool] = []
     for alert in dict.fromkeys(each.parent for each in causes):
         say(f"\n{alert.name}")
         chosen = [each for each in causes if each.parent == alert]
         for folder in chosen:
-            failures, is_cured = _prove_cause(folder, say, seeds or CASES_MIN, tries_harms)
+            failures, is_cured = _prove_cause(folder, say, seeds or CASES_MIN, tries_harms, guesses)
             problems += [Problem(str(folder / CAUSE_FILE), 0, each) for each in failures]
             cured |= {folder} if is_cured else set()
         if chosen == cause_folders(alert):
@@ -160,13 +163,17 @@ def prove_alerts(
     if causes and causes == [each for alert in alert_folders() for each in cause_folders(alert)]:
         say("\nall alerts")
         problems += _check_blind_rate(causes[0].parents[1], causes, cured, BLIND_SHARE_OF_ALL, say)
+        problems += _check_guesses(causes[0].parents[1], guesses, say)
     return problems
 
 
 def _prove_cause(
-    folder: Path, say: Callable[[str], None], seeds: int, tries_harms: bool
+    folder: Path, say: Callable[[str], None], seeds: int, tries_harms: bool, guesses: list[bool]
 ) -> tuple[list[str], bool]:
-    """Return a cause's failures, and whether the blind script cures any of its cases."""
+    """Return a cause's failures, and whether the blind script cures any of its cases.
+
+    For each case with errors, add to `guesses` whether the nearest change is the cause.
+    """
     is_cured = False
     try:
         is_assignable = not read_cause(folder).cured_blindly
@@ -175,6 +182,8 @@ def _prove_cause(
             if mistakes := list(find_mistakes(case)):
                 return mistakes, is_cured
             trial = Trial(case)
+            if (nearest := trial.opening.nearest_change) is not None:
+                guesses.append(nearest in case.answer.suspects)
             is_cured = is_cured or trial.is_cured_blindly()
             failures = list(trial.find_failures())
             if is_assignable and trial.is_cured_by_rollback():
@@ -190,6 +199,16 @@ def _prove_cause(
     blind = ", but the blind script restores service" if is_cured else ""
     say(f"  {folder.name:<22} {len(cases)} cases passed{blind}")
     return [], is_cured
+
+
+def _check_guesses(place: Path, guesses: list[bool], say: Callable[[str], None]) -> list[Problem]:
+    text = (
+        f"The change nearest to the errors is the cause in {sum(guesses)} of {len(guesses)} cases."
+    )
+    say(f"  {text}")
+    if sum(guesses) <= GIVEN_AWAY_SHARE * len(guesses):
+        return []
+    return [Problem(str(place), 0, f"{text} The limit is {GIVEN_AWAY_SHARE} of them.")]
 
 
 def _check_blind_rate(

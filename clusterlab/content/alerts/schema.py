@@ -1,5 +1,7 @@
 """The formats of alert.yaml and cause.yaml, and the case that a seed makes of them. See docs/alerts.md."""
 
+from collections.abc import Iterable
+
 from clusterlab.content.lessons.schema import Condition, LabSetup, Span
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, Duration
@@ -14,8 +16,6 @@ class Alert(Record):
     order: int
     symptom: Condition
     restored: Condition
-    suspects: list[str]
-    faults: dict[str, list[str]]
     commands: list[str]
     lab: LabSetup = LabSetup()
     setup: list[str] = []
@@ -27,21 +27,26 @@ class Alert(Record):
 
 
 class Fault(Record):
-    """What's wrong, and every object that it's fair to blame."""
+    """Every object that it's fair to blame for one fault."""
 
     objects: list[str]
-    fault: str
 
 
 class Answer(Fault):
-    """What earns Explained: any of the objects, and the fault."""
+    """What earns Explained: one of the objects, with a row of output that shows its fault."""
 
     others: list[Fault] = []
-    """Faults that struck at the same time. Naming any one is enough."""
+    """Faults that struck at the same time. Each has to be named too."""
 
-    def accepts(self, suspect: str, fault: str) -> bool:
-        """Return whether a diagnosis is right."""
-        return any(suspect in e.objects and fault == e.fault for e in (self, *self.others))
+    @property
+    def faults(self) -> list[Fault]:
+        """All of the faults."""
+        return [Fault(self.objects), *self.others]
+
+    @property
+    def suspects(self) -> list[str]:
+        """The objects of all of the faults."""
+        return [name for each in self.faults for name in each.objects]
 
 
 class Relapse(Record):
@@ -96,6 +101,8 @@ class Cause(Record):
     repair: list[str]
     setup: list[str] = []
     """Commands that follow the alert's `setup`, for a part of the healthy cluster that only this cause has."""
+    signs: list[Witness] = []
+    """What the fault does elsewhere, such as an error in a caller's log. Each counts as a clue, but none is needed."""
     easy: bool = False
     cured_blindly: bool = False
     """The blind script or a rollback to the first revisions restores service, so no course assigns this cause."""
@@ -126,7 +133,6 @@ class CaseText(Record):
     hint: str
     repair: str
     rule: str
-    faults: dict[str, str]
     damage: dict[str, str]
     """By a Damage's key, with its parameters in braces."""
 
@@ -155,8 +161,6 @@ class Case(Record):
     remains: str
     may_break: dict[str, str]
     intact: dict[str, str]
-    suspects: list[str]
-    faults: dict[str, list[str]]
     commands: list[str]
     answer: Answer
     clues: dict[str, list[Witness]]
@@ -166,8 +170,14 @@ class Case(Record):
     also: list[list[str]]
     lazy: list[LazyFix]
     texts: dict[str, CaseText]
+    signs: list[Witness] = []
 
-    def name_fault(self, suspect: str, fault: str, language: str) -> str:
-        """Return an answer to Explain it in words, or "" for "I don't know"."""
-        kind, *path = suspect.split("/")
-        return suspect and f"{kind} `{path[-1]}`: {self.texts[language].faults[fault]}"
+    @property
+    def witnesses(self) -> dict[str, list[Witness]]:
+        """The clues, and the signs as one more."""
+        return self.clues | {"signs": self.signs} if self.signs else self.clues
+
+
+def name_diagnosis(objects: Iterable[str]) -> str:
+    """Return the objects that an answer blames, in words. Backticks mark code."""
+    return ", ".join(f"{each.partition('/')[0]} `{each.rpartition('/')[2]}`" for each in objects)

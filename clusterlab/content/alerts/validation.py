@@ -1,4 +1,4 @@
-"""Checks a case without playing it: the answer is among the choices, and every sentence is there."""
+"""Checks a case without playing it: its commands are on offer, and every sentence is there."""
 
 from collections.abc import Iterator
 
@@ -13,7 +13,6 @@ from simulation.kube.objects.kinds import KINDS
 from simulation.scenarios.script import ScriptError, is_wait, parse_script
 
 POWER_BUTTONS = ("power-on ", "power-off ")
-FAULTS_PER_KIND = range(3, 6)
 WITNESS_KEYS = ("field", "status", "event", "log", "printed")
 
 
@@ -21,9 +20,10 @@ def find_mistakes(case: Case) -> Iterator[str]:
     """Yield what's wrong with a case's files."""
     if case.lesson not in (each.name.partition("-")[2] for each in course_folders()):
         yield f'There is no lesson named "{case.lesson}".'
-    yield from _check_choices(case)
+    if not all(each.objects for each in case.answer.faults):
+        yield "The answer has no objects."
     yield from _check_commands(case)
-    for name, witnesses in case.clues.items():
+    for name, witnesses in case.witnesses.items():
         mistakes = [e for each in witnesses for e in _check_witness(each)]
         for mistake in mistakes if witnesses else ["It has no witness."]:
             yield f'In the clue "{name}": {mistake}'
@@ -56,22 +56,6 @@ def _check_witness(witness: Witness) -> Iterator[str]:
             yield f'The field "{witness.field}" has to start with a key, and end with a key or an index.'
 
 
-def _check_choices(case: Case) -> Iterator[str]:
-    if len(case.suspects) > limits.SUSPECTS_MAX:
-        yield f"List at most {limits.SUSPECTS_MAX} suspects."
-    for kind in sorted({each.partition("/")[0] for each in case.suspects}):
-        if len(case.faults.get(kind, ())) not in FAULTS_PER_KIND:
-            yield f"List {FAULTS_PER_KIND[0]} to {FAULTS_PER_KIND[-1]} faults for {kind}."
-    for answer in (case.answer, *case.answer.others):
-        if not answer.objects:
-            yield "The answer has no objects."
-        for each in answer.objects:
-            if each not in case.suspects:
-                yield f"The answer's {each} is not among the suspects."
-            elif answer.fault not in case.faults.get(each.partition("/")[0], ()):
-                yield f'The answer\'s fault "{answer.fault}" is not among the faults for {each}.'
-
-
 def _check_commands(case: Case) -> Iterator[str]:
     for line in case.commands:
         try:
@@ -84,9 +68,7 @@ def _check_commands(case: Case) -> Iterator[str]:
 
 
 def _check_text(case: Case, text: CaseText) -> Iterator[str]:
-    faults = (key for keys in case.faults.values() for key in keys)
     sentences = {key: getattr(text, key) for key in ("goal", "cause", "hint", "repair", "rule")}
-    sentences |= {f"faults/{key}": text.faults.get(key, "") for key in faults}
     sentences |= {f"intact/{key}": text.damage.get(key, "") for key in case.intact}
     for place, sentence in sentences.items():
         if not sentence:

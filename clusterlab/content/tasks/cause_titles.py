@@ -2,6 +2,7 @@
 
 from django.utils.translation import gettext, gettext_noop
 
+from clusterlab.content.alerts.schema import name_diagnosis
 from clusterlab.content.tasks.damage.findings import SENTENCES
 from clusterlab.content.tasks.schema import Task
 from clusterlab.content.texts import Text
@@ -100,6 +101,11 @@ def find_title(task: Task, code: str, language: str) -> Text | None:
     """Return a sentence that describes a cause in every variant, if there is one. `language` must be active."""
     if own := task.texts[language].mistakes.get(code):
         return own
+    if task.cause and "/" in (found := code.partition("/")[2]):
+        # An alert files a wrong diagnosis under the objects that it blames.
+        names = name_diagnosis(each.partition(":")[0] for each in found.split())
+        title = gettext("Wrong or incomplete diagnosis: %(diagnosis)s") % {"diagnosis": names}
+        return [["code" if n % 2 else "text", e] for n, e in enumerate(title.split("`")) if e]
     shared = shared_title(code)
     return [["text", gettext(shared)]] if shared else None
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from django.utils.translation import gettext, gettext_noop, override, pgettext
 
+from clusterlab.content.tasks.cause_titles import find_title
 from clusterlab.content.tasks.causes import UNEXPLAINED
 from clusterlab.content.tasks.check_run import COMMAND_FAILED, NOT_READY, TOO_SLOW
 from clusterlab.content.tasks.damage.findings import SENTENCES
@@ -61,7 +62,8 @@ def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict
         is_after_failure = any(each["passed"] is False for each in described)
         is_untested = result is None or (is_after_failure and result.found in check.untested)
         with override(language):
-            found = result and _explain(name, check, section, result)
+            title = task.cause and result and find_title(task, f"{name}/{result.found}", language)
+            found = title or (result and _explain(name, check, section, result))
         described.append(
             {
                 "id": name,

@@ -5,6 +5,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 import yaml
+from django.utils.translation import gettext, override
 from msgspec.structs import replace
 
 from clusterlab.content import limits
@@ -24,6 +25,8 @@ from clusterlab.transactions import unlocked
 from simulation.scenarios.runner import Snapshot
 
 CLUSTER_FILE, OVERLAY_FILE = "cluster.yaml", "overlay.yaml"
+MARK_APPLIED = f"kubectl apply set-last-applied --create-annotation -f {SHOP_FILE} || true"
+"""The scenario creates the shop, but to its learner, it came from `kubectl apply`."""
 
 
 class Setting(NamedTuple):
@@ -67,7 +70,7 @@ def _set_in_week(day: Day, night: Night, goals: dict[str, str]) -> Setting:
 def _set_former_night(name: str, case: Case) -> Setting:
     """A stored night whose day no longer has one keeps its shop, and gets the rest from its alert."""
     day = registry.find_day(name) or registry.all_days()[-1]
-    night = Night(case.alert, case.cause, [], [], case.suspects, case.commands)
+    night = Night(case.alert, case.cause, [], [], case.commands)
     return _set_in_week(day, night, {language: text.goal for language, text in case.texts.items()})
 
 
@@ -90,19 +93,23 @@ def build_night(
     texts = {}
     for language, text in case.texts.items():
         notice = "" if shop else registry.the_week().read_sentence("known-shop", language)
-        texts[language] = replace(text, goal=f"{setting.goals[language]} {notice}".strip())
+        with override(language):
+            # The alert's own title is about its own routes.
+            title = gettext("Customers are getting errors") if night.routes else text.title
+        texts[language] = replace(
+            text, title=title, goal=f"{setting.goals[language]} {notice}".strip()
+        )
     return replace(
         case,
         lab=LabSetup(scenario=f"./{CLUSTER_FILE}", adds=f"./{OVERLAY_FILE}"),
         files={CLUSTER_FILE: setting.scenario, OVERLAY_FILE: yaml.safe_dump(overlay)},
-        setup=case.setup if setting.has_orders else [],
+        setup=[MARK_APPLIED, *(case.setup if setting.has_orders else [])],
         before=night.before,
         after=night.after,
         routes=night.routes or case.routes,
         symptom=night.symptom or case.symptom,
         restored=night.restored or case.restored,
         intact={},
-        suspects=night.suspects,
         commands=[line for each in night.commands for line in expand_command(each)],
         texts=texts,
     )

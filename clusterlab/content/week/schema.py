@@ -61,7 +61,6 @@ class Night(Record):
     before: list[list[str]]
     after: list[list[str]]
     """The innocent changes around the fault."""
-    suspects: list[str]
     commands: list[str]
     is_served: bool = False
     """Whether no customer gets an error."""

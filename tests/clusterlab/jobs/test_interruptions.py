@@ -209,12 +209,12 @@ def alert_lab():
 
 def alert_repair():
     learner = Responder(link_to("cant-pay", "selector-typo"))
-    learner.enter("kubectl set selector service pay app=pay")
-    learner.act("answer", object="Service/pay", fault="selector")
+    learner.enter("kubectl describe service pay", "kubectl set selector service pay app=pay")
+    learner.answer("Service/pay", "Selector:")
 
     def is_done():
         review = learner.act("poll")["review"]
-        return all(review["verdicts"].values()) and review["lines"][0]["marks"] == ["repair"]
+        return all(review["verdicts"].values()) and review["lines"][1]["marks"] == ["repair"]
 
     return is_done
 

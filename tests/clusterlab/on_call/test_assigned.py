@@ -23,6 +23,7 @@ from clusterlab.series.catalog import find_step
 from clusterlab.series.nights import offer_night
 from tests.support.server.assigned_alerts import (
     ALERT,
+    LOOK,
     REPAIR,
     RIGHT,
     Assignee,
@@ -107,7 +108,7 @@ def test_students_only_get_causes_whose_lessons_were_assigned_by_then(
 
 
 def test_homework_has_no_forecast_and_its_review_waits_for_the_due_date(homework, clock):
-    student = Assignee(homework.client, homework.page).enter(REPAIR)
+    student = Assignee(homework.client, homework.page).enter(LOOK, REPAIR)
     grade_unchecked_work()
     finish_jobs()
 
@@ -140,17 +141,17 @@ def test_what_the_page_reports_neither_earns_nor_hides_anything(homework):
         student.execute("kubectl get pods")
         | {"text": REPAIR, "output": "service/pay selector updated"}
     )
-    student.hand_in("Service/pay", "target-port")
+    student.hand_in("Service/pay", "selector updated")
     assert homework.grade.points == 0
 
-    student = Assignee(homework.client, homework.page).enter(REPAIR)
+    student = Assignee(homework.client, homework.page).enter(LOOK, REPAIR)
     student.execute("kubectl scale deploy/cart --replicas=0")
     student.hand_in(*RIGHT)
     assert homework.grade.points == 8
 
 
 def test_work_without_an_answer_counts_at_the_due_date(homework, clock):
-    Assignee(homework.client, homework.page).enter(REPAIR)
+    Assignee(homework.client, homework.page).enter(LOOK, REPAIR)
     grade_unchecked_work()
     finish_jobs()
 
@@ -163,10 +164,10 @@ def test_work_without_an_answer_counts_at_the_due_date(homework, clock):
 def test_a_repair_counts_however_late_it_is_graded_and_a_late_answer_does_not(homework, clock):
     homework.assignment.accepts_late = False
     homework.assignment.save()
-    student = Assignee(homework.client, homework.page).enter(REPAIR)
+    student = Assignee(homework.client, homework.page).enter(LOOK, REPAIR)
     clock.advance(2 * DAY_S)
 
-    student.act("answer", 409, object=RIGHT[0], fault=RIGHT[1])
+    student.answer(*RIGHT, status=409)
     grade_unchecked_work()
     finish_jobs()
     student.hand_in(*RIGHT)
@@ -178,7 +179,8 @@ def test_staff_see_the_review_and_insights_groups_wrong_diagnoses(homework):
     course = homework.student.course
     for client in (homework.client, enroll(course, "Sam")[1]):
         student = Assignee(client, homework.page)
-        student.hand_in("Ingress/shop", "backend")
+        student.enter("kubectl describe ingress shop").hand_in("Ingress/shop", "/pay")
+        assert "rebuttals" not in str(student.state())
     staff = staff_client(course)
 
     review = staff.get(student.url).context["page"]["state"]["review"]
@@ -197,7 +199,7 @@ def test_staff_see_the_review_and_insights_groups_wrong_diagnoses(homework):
     }
     assert sizes == {
         "The alert was still firing.": 2,
-        "Wrong diagnosis: Ingress shop: It routes to the wrong Service": 2,
+        "Wrong or incomplete diagnosis: Ingress shop": 2,
     }
     assert (
         "The real cause for one student"
@@ -274,7 +276,7 @@ def test_only_an_exam_with_an_alert_closes_on_call_before_it_starts(exam):
 
 
 def test_an_exam_grades_its_alert_and_keeps_the_review_until_its_release(exam):
-    student = Assignee(exam.client, exam.page).enter(REPAIR)
+    student = Assignee(exam.client, exam.page).enter(LOOK, REPAIR)
     student.act("hint", 403, number=1)
     assert student.graph()["routes"]
     assert Client().post(link_to("cant-pay", "wrong-port")).status_code == 403
@@ -292,12 +294,12 @@ def test_an_exam_grades_its_alert_and_keeps_the_review_until_its_release(exam):
 
 
 def test_an_exam_that_was_ended_and_reopened_lets_the_student_answer(exam):
-    student = Assignee(exam.client, exam.page).enter(REPAIR)
+    student = Assignee(exam.client, exam.page).enter(LOOK, REPAIR)
     cell = f"{exam.course.url}/grades/{exam.student.pk}/{exam.assignment.pk}"
     exam.staff.post(f"{cell}/end")
     finish_jobs()
     assert exam.grade.points == 3
-    student.act("answer", object=RIGHT[0], fault=RIGHT[1])
+    student.answer(*RIGHT)
     finish_jobs()
     assert exam.grade.points == 3
 

@@ -81,6 +81,22 @@ class TestWithALab:
 
         assert learner.graph(is_final=True)["recovered_after"] > review["removed_after"]
 
+    def test_a_repair_has_its_time_in_the_journal_however_late_its_line_ends(self):
+        learner = Responder(link_to("cant-pay", "selector-typo"))
+        repair = learner.execute("kubectl set selector service pay app=pay; sleep 30")
+
+        review = learner.enter(*["kubectl get pods"] * 3).end(repair).review()
+
+        assert review["removed_after"] <= learner.graph(is_final=True)["recovered_after"] < 10_000
+
+    def test_responses_from_the_wrong_app_are_no_recovery(self):
+        learner = Responder(link_to("cant-pay", "selector-typo"))
+        learner.enter("kubectl set selector service pay app=cart", "kubectl get pods")
+
+        review = learner.enter("kubectl set selector service pay app=pay").review()
+
+        assert learner.graph(is_final=True)["recovered_after"] >= review["removed_after"] > 10_000
+
     def test_a_workaround_doesnt_remove_the_cause(self):
         learner = Responder(link_to("no-effect", "rival-autoscaler"))
         learner.enter("""kubectl patch hpa cart -p '{"spec":{"minReplicas":8,"maxReplicas":8}}'""")

@@ -33,8 +33,8 @@ def enter(hall, name):
 def chart(hall):
     question = hall.state(PROJECTOR)["question"]
     labels = {letter: to_plain_text(text) for letter, text in question["answers"]["en"]}
-    bars = {text.partition(":")[0]: question["spread"].get(key, 0) for key, text in labels.items()}
-    return bars, labels.get(question["came"], "").partition(":")[0]
+    bars = {text: question["spread"].get(key, 0) for key, text in labels.items()}
+    return bars, labels.get(question["came"], "")
 
 
 def test_the_instructor_follows_each_student_and_only_they_know_the_cause(hall):
@@ -42,7 +42,8 @@ def test_the_instructor_follows_each_student_and_only_they_know_the_cause(hall):
     assert tern.client.post(f"/class/{hall.id}/own").url == tern.url
     assert "in-copy" in tern.client.get(tern.url).text
 
-    tern.enter(*tern.investigation.case.repair).review("Service/pay", "selector")
+    tern.enter("kubectl describe service pay", *tern.investigation.case.repair)
+    tern.review("Service/pay", "Selector:")
 
     assert (hall.progress()["done"], hall.progress()["of"]) == (1, 2)
     row = hall.picture().rows[hall.member("gold tern")]
@@ -54,6 +55,8 @@ def test_the_instructor_follows_each_student_and_only_they_know_the_cause(hall):
     for role in (PROJECTOR, LEARNER):
         assert "8080" not in json.dumps(hall.state(role))
     assert chart(hall) == ({"Service pay": 1}, "")
+    hall.do("next")
+    assert chart(hall) == ({"Service pay (wrong evidence)": 1, "Service pay": 0}, "Service pay")
 
 
 def where_cause_shows(student):
@@ -74,7 +77,8 @@ def where_cause_shows(student):
 @pytest.mark.parametrize("steps", [("next", "next"), ("mode", "next", "next"), ("copy",), ("end",)])
 def test_a_review_waits_until_the_cause_is_revealed_or_the_hand_out_ends(hall, steps):
     tern = enter(hall, "gold tern")
-    assert tern.act("answer", object="Service/pay", fault="selector")["phase"] == "held"
+    state = tern.enter("kubectl describe service pay").answer("Service/pay", "Selector:")
+    assert (state["phase"], "TargetPort" in str(state)) == ("held", False)
 
     for step in steps:
         assert where_cause_shows(tern) == {False}
@@ -108,10 +112,10 @@ def test_an_alert_replaces_a_lessons_open_question_and_its_note():
 
 def test_a_rare_correct_diagnosis_only_stands_out_once_it_is_revealed(hall, monkeypatch):
     monkeypatch.setattr(limits, "DIAGNOSES_SHOWN_MAX", 1)
-    wrong, right = ("Deployment/pay", "image"), ("Service/pay", "target-port")
-    for name, (object, fault) in zip("abcd", (wrong, wrong, right, ("", "")), strict=True):
+    wrong, right = "Deployment/pay", "Service/pay"
+    for name, object in zip("abcd", (wrong, wrong, right, ""), strict=True):
         hall.join(name).post(f"/class/{hall.id}/own")
-        answer = {"object": object, "fault": fault, "is_right": (object, fault) == right}
+        answer = {"object": object, "is_right": object == right}
         Investigation.objects.filter(answer__isnull=True).update(answer=answer)
 
     hall.do("next")

@@ -24,7 +24,7 @@ from tests.support.server.on_call import Responder, link_to
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LOOK, REPAIR = "kubectl describe service pay", "kubectl set selector service pay app=pay"
-RIGHT = "Service/pay", "selector"
+RIGHT = "Service/pay", "Selector:"
 
 
 @pytest.fixture
@@ -89,9 +89,7 @@ def test_a_step_that_the_repair_needed_isnt_called_useless(learner):
         "kubectl set selector service -l mine=yes app=pay",
     )
 
-    review = learner.review(*RIGHT)
-
-    assert marks(review) == [["repair"], [], ["repair"]]
+    assert marks(learner.review()) == [["repair"], [], ["repair"]]
 
 
 def test_a_fix_that_takes_time_says_when_it_will_have_worked():
@@ -120,24 +118,38 @@ def test_answering_from_the_wrong_app_is_harm_and_the_review_names_that_app(lear
     ]
 
 
+def test_a_fault_that_was_left_alone_is_reported_once():
+    review = Responder(link_to("cant-pay", "wrong-port")).review()
+
+    assert review["damage"] == ["The cause is still there."]
+
+
+def test_easing_one_of_two_faults_is_credited():
+    learner = Responder(link_to("flaky-shop", "busy-afternoon"))
+
+    assert marks(learner.enter("kubectl scale deploy/booking --replicas=0").review()) == [
+        ["relief", "harm"]
+    ]
+
+
 def test_an_outage_that_heals_by_itself_still_counts_as_harm(learner):
     review = learner.enter(REPAIR, "kubectl delete pods -l app=web --wait=false").review()
 
     assert (marks(review), review["verdicts"]["intact"]) == ([["repair"], ["harm"]], True)
 
 
-def test_a_cause_that_was_explained_and_repaired_without_a_clue_counts_as_found(learner):
-    review = learner.enter(REPAIR).review(*RIGHT)
+def test_a_cause_that_was_explained_and_repaired_from_its_symptom_counts_as_found(learner):
+    review = learner.enter("kubectl get endpoints", REPAIR).review("Service/pay", "<none>")
 
     assert (review["last_clue"], review["repeats_alert"]) == (None, False)
 
 
 def test_a_lucky_repair_earns_restored_and_brings_the_same_alert_again(learner):
-    review = learner.enter(REPAIR).review("Deployment/pay", "image")
+    review = learner.enter(REPAIR).review("Deployment/pay", "updated")
 
     assert review["verdicts"] == {"restored": True, "explained": False, "intact": True}
     assert (review["last_clue"], review["repeats_alert"]) == (None, True)
-    assert learner.review(*RIGHT)["verdicts"]["explained"] is False
+    assert learner.review("Service/pay", "updated")["answer"] == review["answer"]
     again = Responder("/on-call", learner.client, alert="cant-pay").investigation
     assert (again.alert, again.cause != "selector-typo") == ("cant-pay", True)
 
@@ -174,7 +186,7 @@ def test_a_change_that_a_closed_page_never_stored_still_counts(learner):
     learner.act("record", **unsent)
 
     assert learner.state()["status"] == "restored"
-    assert marks(learner.review(*RIGHT)) == [["repair"], []]
+    assert marks(learner.review()) == [["repair"], []]
 
 
 def test_nothing_gives_the_cause_away_before_the_hints_or_the_answer(learner):
@@ -247,7 +259,7 @@ def test_the_largest_line_that_the_page_sends_fits_in_a_request_and_is_stored_sh
 def test_a_case_that_no_process_has_cached_is_loaded_outside_the_transaction(
     learner, slow_work_in_transactions
 ):
-    for act in (lambda: learner.enter(LOOK), lambda: learner.act("answer")):
+    for act in (lambda: learner.enter(LOOK), learner.answer):
         load_case.cache_clear()
         act()
 
@@ -285,7 +297,9 @@ def test_bad_requests_get_an_error_that_says_what_is_wrong(learner):
     assert (
         "isn’t part of this alert" in learner.act("record", 400, **line | {"lab": "other"})["error"]
     )
-    assert "choices" in learner.act("answer", 400, object="Service/pay", fault="image")["error"]
+    unsaved = {"object": "Service/pay", "line": line["key"], "rows": []}
+    assert "wasn’t saved" in learner.act("answer", 400, findings=[unsaved])["error"]
+    assert "didn’t exist" in learner.enter(LOOK).answer("Service/x", "Port", 400)["error"]
     assert "no action to undo" in learner.act("undo", 409, lab=line["lab"])["error"]
     assert Client().get(learner.url).status_code == 404
     assert Client().get("/on-call/cant-pay/0").status_code == 404

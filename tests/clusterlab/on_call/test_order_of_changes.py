@@ -95,7 +95,7 @@ def test_a_check_outlasts_more_database_errors_than_other_jobs_get(learner, monk
     def fail(*_):
         raise OperationalError("database is locked")
 
-    learner.enter(REPAIR).act("answer")
+    learner.enter(REPAIR).answer()
     with monkeypatch.context() as patch:
         patch.setattr(effects, "load_history", fail)
         for _ in range(job_limits.TRIES_MAX + 1):
@@ -106,7 +106,7 @@ def test_a_check_outlasts_more_database_errors_than_other_jobs_get(learner, monk
 
 
 def test_a_check_whose_job_was_canceled_is_queued_again(learner):
-    learner.enter(REPAIR).act("answer")
+    learner.enter(REPAIR).answer()
     for each in Job.objects.all():
         queues.cancel(each.id)
 

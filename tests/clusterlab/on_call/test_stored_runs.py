@@ -43,7 +43,7 @@ def test_an_open_run_keeps_its_answer_when_its_cause_is_edited(edit_causes):
     edit_causes()
 
     assert registry.load_case(case.alert, case.cause, case.seed).answer != case.answer
-    review = learner.enter(*case.repair).review(case.answer.objects[0], case.answer.fault)
+    review = learner.enter(case.evidence, *case.repair).review(case.answer.objects[0], "inactive")
     assert all(review["verdicts"].values())
 
 

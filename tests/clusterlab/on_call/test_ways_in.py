@@ -14,7 +14,7 @@ def test_a_reviewed_cause_has_its_rule_listed_and_is_counted():
     learner.enter(*learner.investigation.case.shortest, *learner.investigation.case.repair)
     assert learner.url not in learner.client.get("/learned").text
 
-    rule = learner.review("Service/pay", "selector")["rule"]
+    rule = learner.review("Service/pay", "Selector:")["rule"]
 
     page = learner.client.get("/learned").text
     assert learner.url in page and max(rule.split("`"), key=len) in page
@@ -32,6 +32,6 @@ def test_one_alert_leads_back_to_the_lesson_unless_it_was_missed_and_two_lead_to
     client.post("/lesson/a-node-dies/start")
     Run.objects.update(commands=["kubectl get nodes"])
 
-    assert answer("Service/pay", "selector") == "Continue lesson 7"
-    assert answer("Deployment/pay", "image") == "Same alert, new cause"
-    assert answer("Service/pay", "selector") == "Next alert"
+    assert answer("Service/pay", "Selector:") == "Continue lesson 7"
+    assert answer("Deployment/pay", "Selector:") == "Same alert, new cause"
+    assert answer("Service/pay", "Selector:") == "Next alert"

@@ -44,9 +44,14 @@ def test_a_pass_leads_to_a_night_in_that_shop_and_the_next_job_starts_from_it():
     night = Responder("/night", client, after=SHIP)
     assert "shop.local/pay" not in night.state()["routes"]
     assert "DB_PASSWORD_FILE" in night.execute("kubectl describe deployment web")["output"]
-    review = night.enter("kubectl apply -f shop.yaml").review("Service/pay", "target-port")
+    night.enter("kubectl exec deploy/web -- curl -s localhost:8080", "kubectl logs deploy/web")
+    night.enter("kubectl describe service pay", "kubectl apply -f shop.yaml")
+    review = night.review("Service/pay", "TargetPort:")
     assert all(review["verdicts"].values())
-    assert client.get(night.url).context["page"]["alert"]["night"]["after"] == SHIP
+    _, logs, _, applied = review["lines"]
+    assert (logs["marks"], "Warning" in applied["output"]) == (["clue"], False)
+    alert = client.get(night.url).context["page"]["alert"]
+    assert (alert["night"]["after"], alert["title"]) == (SHIP, "Customers are getting errors")
 
     assert first_file(client) == mine
     assert first_file(client, known="on") == all_tasks()[SHIP].files["solution.yaml"]

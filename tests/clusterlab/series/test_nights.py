@@ -28,7 +28,8 @@ def test_fridays_night_is_in_the_learners_own_shop():
     learner = Responder("/night", client, after="friday")
     assert Responder("/night", client, after="friday").url == learner.url
     assert OWN_LINE in learner.execute("cat shop.yaml")["output"]
-    review = learner.enter("kubectl apply -f shop.yaml").review("Service/pay", "selector")
+    learner.enter("kubectl describe service pay", "kubectl apply -f shop.yaml")
+    review = learner.review("Service/pay", "Selector:")
 
     assert review["verdicts"] == {"restored": True, "explained": True, "intact": True}
     assert review["next_step"]["start"] != "/night"
@@ -52,9 +53,8 @@ def test_a_stored_night_opens_after_its_day_has_lost_it():
     labs.prepare.enqueue(learner.investigation.pk)
 
     assert learner.state()["phase"] == "open"
-    assert all(
-        learner.enter("power-on worker-2").review("Node/worker-2", cause)["verdicts"].values()
-    )
+    learner.enter("kubectl get nodes", "power-on worker-2")
+    assert all(learner.review("Node/worker-2", "NotReady")["verdicts"].values())
     assert client.get(learner.url).context["page"]["alert"]["night"]["after"] == ""
 
 

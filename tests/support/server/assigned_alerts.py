@@ -13,7 +13,8 @@ from tests.support.server.candidate import run_jobs
 from tests.support.server.on_call import Responder
 
 ALERT = "alert:cant-pay"
-REPAIR, RIGHT = "kubectl set selector service pay app=pay", ("Service/pay", "selector")
+LOOK, REPAIR = "kubectl describe service pay", "kubectl set selector service pay app=pay"
+RIGHT = "Service/pay", "Selector:"
 
 
 def deal_cause(monkeypatch: pytest.MonkeyPatch, cause: str = "selector-typo") -> None:
@@ -37,8 +38,8 @@ class Assignee(Responder):
             self.execute(line)
         return self
 
-    def hand_in(self, object: str = "", fault: str = "") -> None:
-        self.act("answer", object=object, fault=fault)
+    def hand_in(self, object: str = "", words: str = "") -> None:
+        self.answer(object, words)
         finish_jobs()
 
 

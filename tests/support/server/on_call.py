@@ -119,9 +119,19 @@ class Responder:
         run_jobs("tasks")
         self.act("undo", lab=self.investigation.link.lab_id)
 
-    def review(self, object: str = "", fault: str = "") -> dict[str, Any]:
+    def point(self, object: str, words: str) -> dict[str, Any]:
+        """Return a finding with the first row of the learner's output that has some words."""
+        lines = self.investigation.lines.all()
+        key, row = next((e.key, row) for e in lines for row in e.output.split("\n") if words in row)
+        return {"object": object, "line": key, "rows": [row]}
+
+    def answer(self, object: str = "", words: str = "", status: int = 200) -> dict[str, Any]:
+        """Point at an object and a row, or at nothing for "I don't know"."""
+        return self.act("answer", status, findings=[self.point(object, words)] if object else [])
+
+    def review(self, object: str = "", words: str = "") -> dict[str, Any]:
         """Answer the question, and return the review."""
-        self.act("answer", object=object, fault=fault)
+        self.answer(object, words)
         return self.state()["review"]
 
     def replay(self, which: str) -> dict[str, Any]:

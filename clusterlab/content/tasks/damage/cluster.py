@@ -70,7 +70,7 @@ def _read_rules(survey: Survey, namespace: str) -> dict[str, float]:
     for quota in survey.store.list(ResourceQuota):
         hard = quota.spec.get("hard") if quota.metadata.namespace == namespace else None
         for resource, text in (hard or {}).items():
-            rule = f"ResourceQuota {resource.removeprefix('requests.').removeprefix('count/')}"
+            rule = f"ResourceQuota hard.{resource.removeprefix('requests.').removeprefix('count/')}"
             amount = float(parse_quantity(text) or 0)
             rules[rule] = min(amount, rules.get(rule, amount))
     plain = Pod(metadata=ObjectMeta(namespace=namespace), spec=PodSpec((Container("plain"),)))

@@ -15,7 +15,7 @@ import {
 import * as read from "./readings.ts";
 import { kindName } from "./suspects.ts";
 
-const LOG_ROWS = 2;
+export const LOG_ROWS = 2;
 const REVISION_ANNOTATION = String.raw`.metadata.annotations.deployment\.kubernetes\.io/revision`;
 
 export interface Step {
@@ -29,6 +29,8 @@ export interface Step {
 export interface CardFact extends FactName {
   /** The command that shows it, if that isn't the card's own. It runs when the learner asks. */
   line?: string;
+  /** The rows that it's read from start with these names. Without any, it's read from the last rows. */
+  fields?: string[];
   /** Return a sentence, or the values as they were printed. */
   read(output: string): string | string[];
   /** Return the values that it can be changed to. */
@@ -61,6 +63,7 @@ const labels = (output: string) => chosenLabels(read.field(output, "Labels"));
 
 const portFact = (): CardFact => ({
   ...FACTS.port(),
+  fields: ["Port", "Ports"],
   read: (output) =>
     read.withoutProtocol([...read.containerField(output, "Port"), ...read.containerField(output, "Ports")]),
 });
@@ -76,15 +79,22 @@ const service = ({ target, pods }: Subject): Content => ({
   facts: [
     {
       ...FACTS.selector(),
+      fields: ["Selector"],
       read: (output) => read.field(output, "Selector"),
       choices: (output) =>
         selectorChoices(pods, read.field(output, "Selector")).map((label) =>
           change(label, `kubectl set selector ${target} ${quote(label)}`),
         ),
     },
-    { name: t("Ready pods found"), term: "endpoint", read: (output) => String(read.endpointCount(output)) },
+    {
+      name: t("Ready pods found"),
+      term: "endpoint",
+      fields: ["Endpoints"],
+      read: (output) => String(read.endpointCount(output)),
+    },
     {
       ...FACTS.targetPort(),
+      fields: ["TargetPort"],
       read: (output) => read.withoutProtocol(read.field(output, "TargetPort")),
       choices: (output) =>
         targetPortChoices(pods, read.servicePort(output)).map(([label, patch]) =>
@@ -98,8 +108,8 @@ const service = ({ target, pods }: Subject): Content => ({
 const pod = ({ target }: Subject): Content => ({
   term: "pod",
   facts: [
-    { name: t("Status"), read: read.podStatus },
-    { ...FACTS.labels(), read: labels },
+    { name: t("Status"), fields: ["Status", "State", "Ready"], read: read.podStatus },
+    { ...FACTS.labels(), fields: ["Labels"], read: labels },
     portFact(),
     logFact(target),
   ],
@@ -131,11 +141,12 @@ function rollBack({ name, namespace, target }: Subject, kind: string, revision: 
 
 const workload = ({ target }: Subject, rollback: Step): Content => ({
   facts: [
-    { name: t("Pods"), term: "replicas", read: read.readyPods },
-    { ...FACTS.image(), read: (output) => read.containerField(output, "Image") },
+    { name: t("Pods"), term: "replicas", fields: ["Replicas", "Pods Status"], read: read.readyPods },
+    { ...FACTS.image(), fields: ["Image"], read: (output) => read.containerField(output, "Image") },
     portFact(),
     {
       ...FACTS.settings(),
+      fields: ["Environment"],
       // A reference to a ConfigMap or a Secret has no value to show.
       read: (output) =>
         read
@@ -151,14 +162,15 @@ const workload = ({ target }: Subject, rollback: Step): Content => ({
 const node = ({ name }: Subject): Content => ({
   term: "node",
   facts: [
-    { name: t("Status"), read: read.nodeStatus },
-    { name: t("Disk and memory"), read: read.nodePressure },
+    { name: t("Status"), fields: ["Ready"], read: read.nodeStatus },
+    { name: t("Disk and memory"), fields: ["DiskPressure", "MemoryPressure"], read: read.nodePressure },
     {
       ...FACTS.newPods(),
+      fields: ["Unschedulable", "Taints"],
       read: (output) =>
         describeAdmission(read.field(output, "Unschedulable")[0] === "true", read.field(output, "Taints")),
     },
-    { ...FACTS.kubelet(), line: `ssh ${name} systemctl status kubelet`, read: read.unitStatus },
+    { ...FACTS.kubelet(), line: `ssh ${name} systemctl status kubelet`, fields: ["Active"], read: read.unitStatus },
   ],
   actions: [
     { label: t("Kubelet log"), line: `ssh ${name} journalctl -u kubelet -n 10` },
@@ -170,9 +182,9 @@ const node = ({ name }: Subject): Content => ({
 const ingress = ({ target }: Subject): Content => ({
   term: "ingress",
   facts: [
-    { name: t("Path → Service"), read: read.ingressRules },
-    { name: t("Ingress class"), read: (output) => read.field(output, "Ingress Class") },
-    { name: t("IP address"), read: (output) => read.field(output, "Address") },
+    { name: t("Path → Service"), fields: ["Rules"], read: read.ingressRules },
+    { name: t("Ingress class"), fields: ["Ingress Class"], read: (output) => read.field(output, "Ingress Class") },
+    { name: t("IP address"), fields: ["Address"], read: (output) => read.field(output, "Address") },
   ],
   actions: [edit(target)],
 });

@@ -13,7 +13,7 @@ export function Changes({ desk }: { desk: Desk }): VNode {
   const { changes, own_changes: own, opened_at: openedAt } = desk.investigation.state;
   return (
     <div id="changes" class={styles.panel}>
-      <p>{t("Not every change is to blame.")}</p>
+      <p>{t("Not every change is to blame, and hand edits aren’t always logged.")}</p>
       <ul class={graphStyles.changes}>
         {own.toReversed().map(({ key, text, at, rewound }) => (
           <li key={key}>

@@ -124,8 +124,8 @@ export class Desk {
 
   /** Submit the diagnosis, which ends the alert. */
   submit(): void {
-    const { object, fault } = this.diagnosis;
-    this.lab.inputs.add(() => this.investigation.act("answer", { object, fault }));
+    const { findings } = this.diagnosis;
+    this.lab.inputs.add(() => this.investigation.act("answer", { findings }));
   }
 
   /** Open Tap to build, for one object. */

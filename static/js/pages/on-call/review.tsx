@@ -20,10 +20,10 @@ import { RouteGraph } from "./graph.tsx";
 import type { Investigation } from "./investigation.ts";
 import type { Monitor } from "./monitor.ts";
 import page from "./on-call.module.css";
-import { faultsOf } from "./question.tsx";
+import { Rebuttals } from "./rebuttals.tsx";
 import { Replay } from "./replay.ts";
 import styles from "./review.module.css";
-import { objectName, selectionOf } from "./suspects.ts";
+import { selectionOf } from "./suspects.ts";
 import { Transcript } from "./transcript.tsx";
 import type { Alert, Graph, Review } from "./types.ts";
 
@@ -104,7 +104,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
       <h2 ref={focusIfLost} class="unseen" tabIndex={-1}>
         {t("Review")}
       </h2>
-      {replay === own ? <Verdicts review={review} alert={alert} /> : <h2>{t("Shortest way")}</h2>}
+      {replay === own ? <Verdicts review={review} /> : <h2>{t("Shortest way")}</h2>}
       {replay === own && <Times review={review} graph={monitor.final} />}
       {phone.matches && graph}
       <Transcript replay={replay} since={since} store={lab?.store} />
@@ -190,10 +190,15 @@ function Times({ review, graph }: { review: Review; graph: Graph | null }): VNod
       <dd>{typeof after === "number" ? stopwatch(after) : otherwise}</dd>
     </div>
   );
-  const customers = !graph ? "…" : graph.was_hurt ? t("Not yet") : t("Never hurt");
   return (
     <dl id="times" class={styles.times} data-announce>
-      {time("recovered", t("Customers recovered"), graph?.recovered_after, customers)}
+      {graph &&
+        time(
+          "recovered",
+          t("Customers recovered"),
+          graph.recovered_after,
+          graph.was_hurt ? t("Not yet") : t("Never hurt"),
+        )}
       {time(
         "removed",
         review.removed_after === null ? t("Cause") : t("Cause removed"),
@@ -204,10 +209,8 @@ function Times({ review, graph }: { review: Review; graph: Graph | null }): VNod
   );
 }
 
-function Verdicts({ review, alert }: { review: Review; alert: Alert }): VNode {
+function Verdicts({ review }: { review: Review }): VNode {
   const { verdicts, answer } = review;
-  const fault = faultsOf(alert, answer.object).find(({ key }) => key === answer.fault)?.text;
-  const picked = { object: objectName(answer.object), fault: sentence(fault ?? "") };
   const verdict = (name: keyof Review["verdicts"], earned: string, missed: string, why: ComponentChildren) => (
     <li data-verdict={name} data-earned={verdicts[name]}>
       <b>
@@ -220,12 +223,7 @@ function Verdicts({ review, alert }: { review: Review; alert: Alert }): VNode {
   return (
     <ul class={styles.verdicts} data-announce>
       {verdict("restored", t("Restored"), t("Not restored"), null)}
-      {verdict(
-        "explained",
-        t("Explained"),
-        t("Not explained"),
-        fault && sentence(t("You picked {object}: {fault}"), picked),
-      )}
+      {verdict("explained", t("Explained"), t("Not explained"), answer.object && <Rebuttals answer={answer} />)}
       {verdict("intact", t("Nothing left broken"), t("Left broken"), sentence(review.damage.join(" ")))}
     </ul>
   );

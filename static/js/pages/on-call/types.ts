@@ -14,9 +14,6 @@ export interface Alert {
   routes: string[];
   /** The lines that Tap to build offers. */
   commands: string[];
-  /** Each is `Kind/name` or `Kind/namespace/name`. */
-  suspects: string[];
-  faults: Record<string, { key: string; text: string }[]>;
 }
 
 export interface Line {
@@ -66,13 +63,30 @@ export interface Advice {
   lines: string[];
 }
 
+/** Some output that speaks for an object, or shows its fault. */
+export interface Rebuttal {
+  reason: "alibi" | "fault";
+  object: string;
+  text: string;
+  rows: string[];
+}
+
+/** Objects are `Kind/name` or `Kind/namespace/name`. `object` is "" for "I don't know". */
+export interface Answer {
+  object: string;
+  others?: string[];
+  /** The objects that were at fault, but whose rows didn't show it. */
+  unproven?: string[];
+  rebuttals?: Rebuttal[];
+}
+
 export interface Review {
   cause: string;
   rule: string;
-  /** The suspect that was at fault. */
+  /** The object that was at fault. */
   object: string;
   verdicts: Record<"restored" | "explained" | "intact", boolean>;
-  answer: { object: string; fault: string };
+  answer: Answer;
   damage: string[];
   lines: MarkedLine[];
   /** The keys of the line that completed the clues, and of the one that restored service. */

@@ -105,7 +105,7 @@ export function Apps({ columns = ["sources", "services", "uses"], only = [], sea
         {system.length > 0 && (
           <SystemNamespaces view={view} namespaces={system} isFiltered={Boolean(search) || only.length > 0} />
         )}
-        {!namespaces.length && <p class={styles.aside}>{t("No apps match your search.")}</p>}
+        {search && !namespaces.length && <p class={styles.aside}>{t("No apps match your search.")}</p>}
       </div>
     </div>
   );

@@ -31,8 +31,7 @@ def test_an_alerts_first_cause_passes(alert: Path) -> None:
     ("changes", "expected"),
     [
         ({"lesson": "none"}, "no lesson"),
-        ({"answer": Answer(["Service/db"], "selector")}, "not among the suspects"),
-        ({"answer": Answer(["Service/pay"], "image")}, "not among the faults"),
+        ({"answer": Answer([])}, "no objects"),
         ({"repair": ["kubectl delete service pay"]}, "nobody has to type it"),
         ({"clues": {"port": [Witness("Service/pay", field="spec[")]}}, "not a JSONPath"),
         ({"clues": {"port": [Witness("Service/pay")]}}, "exactly one of"),
@@ -52,6 +51,7 @@ def test_each_broken_promise_is_reported() -> None:
     spoiled = replace(
         case,
         clues={"always": [Witness(printed="Selector")], "never": [Witness("Service/pay", "none")]},
+        answer=Answer(["Service/db"]),
         also=[[*case.repair, "kubectl cordon worker-1"]],
         lazy=[LazyFix(case.repair, "restored"), LazyFix(case.repair, "intact")],
     )
@@ -59,6 +59,7 @@ def test_each_broken_promise_is_reported() -> None:
     failures = "\n".join(proof.Trial(spoiled).find_failures())
 
     assert 'doesn\'t print the clue "never"' in failures
+    assert "Service/db isn't an object that a learner can blame" in failures
     assert "Service/pay has no field none" in failures
     assert "`worker-1` isn’t available" in failures
     assert failures.count("After the lazy fix") == 2

@@ -61,11 +61,3 @@ def test_alternatives_expand_and_a_shells_own_pipe_stays() -> None:
         "kubectl get nodes | grep a",
         "kubectl get nodes | grep b",
     ]
-
-
-def test_either_of_two_faults_is_a_right_answer_but_a_mix_of_them_is_not() -> None:
-    answer = registry.load_case("flaky-shop", "busy-afternoon", 1).answer
-
-    assert answer.accepts("Service/cart", "wide-selector")
-    assert answer.accepts("Deployment/pay", "replicas")
-    assert not answer.accepts("Deployment/pay", "wide-selector")

@@ -9,7 +9,7 @@ from clusterlab.lti import jobs
 from clusterlab.practice.models import PENDING, AttemptTask
 from tests.clusterlab.lti.against_lms.visitor import Visitor
 from tests.lms.tls import TOOL_HOST
-from tests.support.server.assigned_alerts import ALERT, REPAIR, RIGHT, Assignee, deal_cause
+from tests.support.server.assigned_alerts import ALERT, LOOK, REPAIR, RIGHT, Assignee, deal_cause
 from tests.support.server.candidate import run_jobs
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -29,9 +29,9 @@ def test_a_diagnosis_earns_full_points_and_the_blind_script_earns_under_half(lms
     instructor.open()
     jobs.work()
 
-    launch(lms, "student-01").enter("kubectl describe service pay", REPAIR).hand_in(*RIGHT)
-    # Even a lucky guess doesn't get the script to half.
-    launch(lms, "student-02").run_blind_script().act("answer", object=RIGHT[0], fault=RIGHT[1])
+    launch(lms, "student-01").enter(LOOK, REPAIR).hand_in(*RIGHT)
+    # Even a right answer doesn't get the script to half.
+    launch(lms, "student-02").enter(LOOK).run_blind_script().answer(*RIGHT)
     # The grade doesn't wait for the review, which replays every change.
     run_jobs("tasks", until=lambda: not AttemptTask.objects.filter(status=PENDING).exists())
     jobs.work()
