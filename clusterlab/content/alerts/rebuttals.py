@@ -50,7 +50,8 @@ def _find_alibi(opening: Snapshot, id: str) -> Iterator[Rebuttal]:
         line = f"kubectl get {resource} {name}" + f" -n {namespace}" * (namespace != "default")
         [printout] = print_lines(opening, [line])
         if works.search(printout.output):
-            yield Rebuttal("alibi", id, line, tuple(printout.output.splitlines()))
+            # A warning can come before the table.
+            yield Rebuttal("alibi", id, line, tuple(printout.output.splitlines()[-2:]))
 
 
 def _show(

@@ -114,7 +114,7 @@ function Rows({ desk }: { desk: Desk }): VNode {
         ))}
       </div>
       {facts.length ? (
-        <Button look="plain" aria-expanded={wantsOutput} onClick={() => setWantsOutput(!wantsOutput)}>
+        <Button aria-expanded={wantsOutput} onClick={() => setWantsOutput(!wantsOutput)}>
           {t("Pick a row of output")}
         </Button>
       ) : (
