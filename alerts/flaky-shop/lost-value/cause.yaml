@@ -7,6 +7,9 @@ setup:
   # The limit isn't one of the release's values, so an upgrade keeps it.
   - kubectl set resources deployment/shop-web --limits=cpu=130m
   - kubectl rollout status deployment/shop-web
+  # The first revision has no limit, so going back to it would end the alert.
+  - >-
+    kubectl patch deployment shop-web -p '{"spec":{"revisionHistoryLimit":1}}'
   - >-
     kubectl patch ingress shop --type=json -p
     '[{"op":"add","path":"/spec/rules/0/http/paths/-","value":{"path":"/","pathType":"Exact","backend":{"service":{"name":"shop-web","port":{"number":80}}}}}]'
