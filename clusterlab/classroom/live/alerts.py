@@ -5,9 +5,10 @@ from typing import Any
 
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.content.alerts.registry import find_seed, list_alerts, load_case
-from clusterlab.content.alerts.schema import Case, name_diagnosis
+from clusterlab.content.alerts.schema import Case
 from clusterlab.content.sheets.cues import LocalizedText
 from clusterlab.content.sheets.language.draft import parse_inline
+from clusterlab.content.tasks.cause_titles import name_diagnosis
 from clusterlab.lessons import on_call_hooks
 from clusterlab.lessons.on_call_hooks import Finding
 from clusterlab.transactions import unlocked

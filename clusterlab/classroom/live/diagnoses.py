@@ -13,10 +13,10 @@ from django.utils.translation import gettext, override
 from clusterlab.classroom import limits
 from clusterlab.classroom.live import alerts, bookmarks, lab_control, polls, self_paced
 from clusterlab.classroom.models import Classroom, Question, Vote
-from clusterlab.content.alerts.schema import name_diagnosis
 from clusterlab.content.lessons.lab_setup import build_scenario
 from clusterlab.content.sheets.cues import Sheet
 from clusterlab.content.sheets.language.draft import parse_inline
+from clusterlab.content.tasks.cause_titles import name_diagnosis
 from clusterlab.lessons import on_call_hooks
 from clusterlab.lessons.on_call_hooks import NO_DIAGNOSIS
 from clusterlab.runtime.labs import forks, lifecycle

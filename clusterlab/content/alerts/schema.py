@@ -1,7 +1,5 @@
 """The formats of alert.yaml and cause.yaml, and the case that a seed makes of them. See docs/alerts.md."""
 
-from collections.abc import Iterable
-
 from clusterlab.content.lessons.schema import Condition, LabSetup, Span
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, Duration
@@ -176,8 +174,3 @@ class Case(Record):
     def witnesses(self) -> dict[str, list[Witness]]:
         """The clues, and the signs as one more."""
         return self.clues | {"signs": self.signs} if self.signs else self.clues
-
-
-def name_diagnosis(objects: Iterable[str]) -> str:
-    """Return the objects that an answer blames, in words. Backticks mark code."""
-    return ", ".join(f"{each.partition('/')[0]} `{each.rpartition('/')[2]}`" for each in objects)

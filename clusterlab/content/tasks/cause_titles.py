@@ -1,8 +1,9 @@
 """What instructors read about the causes that any task can have. Causes with the same title count as one."""
 
+from collections.abc import Iterable
+
 from django.utils.translation import gettext, gettext_noop
 
-from clusterlab.content.alerts.schema import name_diagnosis
 from clusterlab.content.tasks.damage.findings import SENTENCES
 from clusterlab.content.tasks.schema import Task
 from clusterlab.content.texts import Text
@@ -108,6 +109,11 @@ def find_title(task: Task, code: str, language: str) -> Text | None:
         return [["code" if n % 2 else "text", e] for n, e in enumerate(title.split("`")) if e]
     shared = shared_title(code)
     return [["text", gettext(shared)]] if shared else None
+
+
+def name_diagnosis(objects: Iterable[str]) -> str:
+    """Return the objects that an alert's answer blames, in words. Backticks mark code."""
+    return ", ".join(f"{each.partition('/')[0]} `{each.rpartition('/')[2]}`" for each in objects)
 
 
 def shared_title(code: str) -> str:
