@@ -72,7 +72,7 @@ class Monitor(Observer):
         self._seen: tuple[object, ...] = ()
         self._solve_count, self._on_change = -1, on_change
         self.on_outage: Callable[[int], None] = lambda earlier: None
-        """Is called when an app's outage begins, with the number of its earlier ones."""
+        """Is called when an app's outage begins or ends, with the number of its earlier ones."""
 
     def fork(self, world: TerminalWorld, on_change: Callable[[], None]) -> Monitor:
         """Return a monitor that carries on in a copy of the lab. This one must be up to date."""
@@ -112,4 +112,6 @@ class Monitor(Observer):
                 failures = [each for each in harm if each.is_cluster == tally.is_cluster]
                 if failures and not tally.current_failures:
                     self.on_outage(len(tally.outages))
+                elif tally.current_failures and not failures:
+                    self.on_outage(len(tally.outages) - 1)
                 tally.current_failures = failures

@@ -35,7 +35,7 @@ from simulation.scenarios.script import ScriptError
 
 PROGRESS_DEADLINE = 10 * MINUTE
 FRAMED_OUTAGES = 5
-"""An outage can be shorter than the time between two frames, so each app's first few get an extra frame."""
+"""An outage can be shorter than the time between two frames, so each app's first few get one at each end."""
 NO_PODS_LEFT_CAUSES = {
     *("chaos-recreate", "chaos-max-unavailable", "chaos-rollout-only-pod"),
     *("chaos-drain-only-pod", "chaos-no-budget", "chaos-loose-budget"),
@@ -59,10 +59,9 @@ def replay_failure(
 ) -> Recorder:
     """Play a failure again, and return the recorder that followed it. Raise TooMuchWork."""
     runner = open_copy(start)
-    starts = {
-        each.start for cell in result.cells.values() for each in cell.outages[:FRAMED_OUTAGES]
-    }
-    recorder = runner.record(topics, [runner.lab.now + each for each in starts])
+    outages = (each for cell in result.cells.values() for each in cell.outages[:FRAMED_OUTAGES])
+    edges = {edge for each in outages for edge in (each.start, each.end)}
+    recorder = runner.record(topics, [runner.lab.now + each for each in edges])
     runner.run(list(failure.commands))
     return recorder
 

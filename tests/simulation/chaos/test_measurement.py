@@ -56,6 +56,7 @@ def test_the_time_to_recover_is_how_long_a_user_waits():
     assert result.cells[PAY].recovery_ms == by_hand.lab.now - began > 350_000
     frames = record_failure(start, failure, result).frames
     assert frames[-1][0] - frames[0][0] == result.duration_ms
+    assert result.cells[PAY].outages[-1].end in [at - frames[0][0] for at, _ in frames]
 
 
 @pytest.mark.parametrize(("minutes", "status"), [(6, "failed"), (7, "survived")])
