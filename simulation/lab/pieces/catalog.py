@@ -18,7 +18,11 @@ CUSTOM = "custom"
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 AUTOSCALER, BUDGET = "HorizontalPodAutoscaler", "PodDisruptionBudget"
 PRIORITIES = {-10: "low", 1000: "high"}
-ZONE_PRICE = "# While a zone is down, this app can't grow."
+ZONE_PRICES = {
+    "en": "# While a zone is down, this app can't grow.",
+    "ko": "# 영역 하나가 꺼져 있는 동안에는 이 앱의 파드를 늘릴 수 없어요.",
+}
+"""A comment becomes part of the learner's file, so the page can't translate it."""
 
 
 class Place(NamedTuple):

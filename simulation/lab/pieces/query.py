@@ -22,7 +22,7 @@ from simulation.lab.pieces.catalog import (
     PIECES,
     REPLICAS,
     SPREAD,
-    ZONE_PRICE,
+    ZONE_PRICES,
     Value,
     find_zone_minimum,
     read_dial,
@@ -63,7 +63,8 @@ def turn_dial(lab: Lab, query: Json) -> Json:
     if not is_off and type(value) is not type(PIECES[piece].initial):
         raise ValueError("invalid value for this dial")
     with _reading(lab, query) as text:
-        edit = edit_dial(text, piece, [str(each) for each in query["apps"]], value)
+        apps = [str(each) for each in query["apps"]]
+        edit = edit_dial(text, piece, apps, value, str(query.get("language")))
     name = str(query["file"])
     save = {"do": "save-file", "name": name, "text": edit.text, "base": file_version(text)}
     return {"commands": [save, *edit.list_commands(name)]}
@@ -94,11 +95,12 @@ def _join(manifests: list[Json]) -> str:
     return "---\n".join(map(format_document, manifests))
 
 
-def edit_dial(text: str, piece: str, apps: list[str], value: Value) -> Edit:
+def edit_dial(text: str, piece: str, apps: list[str], value: Value, language: str = "en") -> Edit:
     """Turn a piece's dial on some of a file's apps."""
     if piece == SPREAD:
         # The editor keeps every comment, but this one has to come and go with its rule.
-        text = "".join(e for e in text.splitlines(keepends=True) if e.strip() != ZONE_PRICE)
+        lines = text.splitlines(keepends=True)
+        text = "".join(each for each in lines if each.strip() not in ZONE_PRICES.values())
     file = Manifests(read_documents(text))
     before, touched, handed_over = deepcopy(file.by_identity()), [], []
     for name in apps[:PIECE_APPS_MAX]:
@@ -115,16 +117,18 @@ def edit_dial(text: str, piece: str, apps: list[str], value: Value) -> Edit:
     applied = sorted(changed, key=lambda obj: obj["kind"] != "PriorityClass")
     removed = [key for key in before if key not in after]
     edited = edit_documents(text, file.documents)
-    return Edit(_state_price(edited) if piece == SPREAD else edited, applied, removed, handed_over)
+    if piece == SPREAD:
+        edited = _state_price(edited, ZONE_PRICES.get(language, ZONE_PRICES["en"]))
+    return Edit(edited, applied, removed, handed_over)
 
 
-def _state_price(text: str) -> str:
+def _state_price(text: str, comment: str) -> str:
     """Add a comment above each rule that makes new pods wait for a zone."""
     file, lines = Manifests(read_documents(text)), text.splitlines(keepends=True)
     paths = [file.path_of(e) + path for e in file.list_apps() if (path := find_zone_minimum(e))]
     for number in sorted({first for first, _ in find_lines(text, paths)}, reverse=True):
         line = lines[number - 1]
-        lines.insert(number - 1, f"{line.removesuffix(line.lstrip())}{ZONE_PRICE}\n")
+        lines.insert(number - 1, f"{line.removesuffix(line.lstrip())}{comment}\n")
     return "".join(lines)
 
 

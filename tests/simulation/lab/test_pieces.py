@@ -15,7 +15,7 @@ from simulation.formats.yaml_loader import load_values
 from simulation.kernel.reasons import Refused
 from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
-from simulation.lab.pieces.catalog import HOST, PIECES, REPLICAS, ZONE, ZONE_PRICE, read_dial
+from simulation.lab.pieces.catalog import HOST, PIECES, REPLICAS, ZONE, ZONE_PRICES, read_dial
 from simulation.lab.pieces.drift import save_drift
 from simulation.lab.pieces.manifests import Manifests
 from simulation.lab.pieces.query import edit_dial
@@ -126,16 +126,17 @@ def test_taking_a_piece_off_again_leaves_the_file_as_it_was(piece):
     assert edit_dial(added, piece, ["web"], None).text == text
 
 
-def test_a_zone_rule_comes_and_goes_with_a_comment_that_states_its_price():
-    text = with_notes(SHOP, 0)
+@pytest.mark.parametrize("language", ["en", "ko"])
+def test_a_zone_rule_comes_and_goes_with_a_comment_that_states_its_price(language):
+    text, price = with_notes(SHOP, 0), ZONE_PRICES[language]
 
-    one = edit_dial(text, "spread", ["web"], ZONE).text
-    both = edit_dial(one, "spread", ["web", "cart"], ZONE).text
+    one = edit_dial(text, "spread", ["web"], ZONE, language).text
+    both = edit_dial(one, "spread", ["web", "cart"], ZONE, language).text
 
     lines = [each.strip() for each in both.splitlines()]
-    assert [b for a, b in pairwise(lines) if a == ZONE_PRICE] == ["minDomains: 2"] * 2
-    assert edit_dial(both, "spread", ["cart"], None).text == one
-    assert ZONE_PRICE not in edit_dial(one, "spread", ["web"], HOST).text
+    assert [b for a, b in pairwise(lines) if a == price] == ["minDomains: 2"] * 2
+    assert edit_dial(both, "spread", ["cart"], None, language).text == one
+    assert price not in edit_dial(one, "spread", ["web"], HOST).text
     assert edit_dial(one, "spread", ["web"], None).text == text
 
 

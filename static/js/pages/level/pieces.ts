@@ -3,6 +3,7 @@
 import { batch, effect, untracked } from "@preact/signals";
 import type { Turn } from "../../core/input-queue.ts";
 import { tracked } from "../../core/signals.ts";
+import { language } from "../../words.js";
 import { explain } from "../../workspace/editor/files.ts";
 import type { LabSession } from "../../workspace/lab/session.ts";
 import type { Attempt } from "../task/attempt.ts";
@@ -88,7 +89,7 @@ export class Pieces {
   /** The open dial's positions. Every app has replicas, and any other piece can be taken off. */
   get stops(): DialValue[] {
     const { open } = this;
-    return !open ? [] : open.name === "replicas" ? open.stops : [...open.stops, null];
+    return !open ? [] : open.name === "replicas" ? open.stops : [null, ...open.stops];
   }
 
   /** Return the file as it would be with the open dial at a position. */
@@ -157,7 +158,8 @@ export class Pieces {
   /** Return the command that saves the file with a dial turned, and then those that apply it. */
   async #askTurn(piece: PieceName, apps: string[], value: DialValue) {
     type Answer = { commands: [save: { text: string }, ...ButtonCommand[]] };
-    return (await this.session.lab.ask<Answer>({ ask: "turn-dial", file: this.file, piece, apps, value })).commands;
+    const query = { ask: "turn-dial", file: this.file, piece, apps, value, language };
+    return (await this.session.lab.ask<Answer>(query)).commands;
   }
 
   async #run(command: ButtonCommand, turn: Turn): Promise<void> {
