@@ -28,6 +28,8 @@ from clusterlab.lessons.pages.left_off import (
 
 NEVER = datetime.min.replace(tzinfo=UTC)
 JUST_NOW = datetime.max.replace(tzinfo=UTC)
+AFTER_THE_WEEK = "who-decides-who-works"
+"""The lessons before this one lead up to Kubernetes, which the week has already shown at work."""
 
 
 def choose_next_step(
@@ -79,7 +81,10 @@ class _Lessons:
                 yield Activity(LESSON, run.changed_at, describe, is_glance=not run.has_work)
         lessons = registry.course_lessons()
         if not self.done & lessons.keys():
-            yield Activity(LESSON, None, partial(self._describe, next(iter(lessons.values()))))
+            # A week that has begun outranks this, so by now it's over.
+            later = lessons.get(AFTER_THE_WEEK) if any(each.at for each in week) else None
+            first = later or next(iter(lessons.values()))
+            yield Activity(LESSON, None, partial(self._describe, first))
 
     def _after(self, lesson: Lesson, at: datetime, week: list[Activity]) -> Iterator[Activity]:
         """A lesson that a day offered leads back to the week, and doesn't move the learner's place in the course."""
