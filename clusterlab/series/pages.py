@@ -14,6 +14,8 @@ from clusterlab.accounts import visitors
 from clusterlab.accounts.models import Person
 from clusterlab.accounts.rate_limits import REFUSAL_FLAGS, TOO_MANY, admit_lab
 from clusterlab.content.tasks.shop_file import SHOP_FILE, with_shop
+from clusterlab.content.texts import to_plain_text
+from clusterlab.content.week.registry import all_days, the_week
 from clusterlab.jobs.kinds import job
 from clusterlab.jobs.models import INTERACTIVE, Job
 from clusterlab.labs import results
@@ -63,9 +65,22 @@ def _show_shop(
     context = {
         "week": next_steps.describe_week(place),
         "step": choose_next_step(person, get_language()),
+        "rules": _list_rules(won.step),
         "lines": mark_own_lines(won, place.won),
     }
     return render(request, "practice/week_shop.html", context | more, status=status)
+
+
+def _list_rules(last: Step) -> list[Json]:
+    """Return what each day so far has added to the shop, and the lesson about it."""
+    language, rules = get_language(), list[Json]()
+    recap = the_week().texts[language].parts["recap"].items
+    for day, item in zip(all_days()[: last.number], recap, strict=False):
+        piece, _, rule = to_plain_text(item).partition(": ")
+        rules.append(
+            {"day": day.texts[language], "piece": piece, "rule": rule, "lesson": day.lesson}
+        )
+    return rules
 
 
 @never_cache

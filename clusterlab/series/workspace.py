@@ -10,6 +10,7 @@ from clusterlab.content.tasks.schema import Task
 from clusterlab.content.tasks.shop_file import SHOP_FILE
 from clusterlab.content.texts import to_plain_text
 from clusterlab.content.week.registry import all_days, known_shop, the_week
+from clusterlab.content.week.schema import Day
 from clusterlab.content.week.shops import list_new_lines
 from clusterlab.lessons.runs import own_shop
 from clusterlab.practice.level_data import describe_piece
@@ -20,6 +21,9 @@ from clusterlab.series.nights import offer_night, offer_vote
 from clusterlab.series.receipts import describe_receipt
 from simulation.chaos.report import ROLLOUT
 from simulation.kernel.records import Json
+
+GUIDED_DAYS = 3
+"""Each of these days hands over its own piece. After them, choosing the piece is the puzzle."""
 
 
 def describe_origin(step: Step, task: Task) -> str:
@@ -44,14 +48,19 @@ def describe_day(step: Step, row: AttemptTask) -> Json:
     text, person = day.texts[language], row.attempt.person
     purposes = the_week().texts[language].parts["apps"].items
     tomorrow = next(iter(days[day.number :]), None)
+    pieces = [
+        describe_piece(each.file.piece, each.file.stops) | {"about": each.texts[language].piece}
+        for each in _list_piece_days(day.number)
+    ]
     return {
-        "pieces": [describe_piece(e.file.piece, e.file.stops) for e in days[: day.number]],
+        "pieces": pieces,
         "day": {
             **{
                 name: getattr(text, name)
-                for name in ("title", "subject", "owner", "piece", "thanks", "takeaway")
+                for name in ("title", "subject", "owner", "thanks", "takeaway")
             },
             "name": day.name,
+            "piece": day.file.piece if day.number <= GUIDED_DAYS else None,
             "is_release": day.file.disaster.kind == ROLLOUT,
             "shop": own_shop.latest_shop(person.pk).name,
             "apps": dict(
@@ -71,6 +80,14 @@ def describe_day(step: Step, row: AttemptTask) -> Json:
             },
         },
     }
+
+
+def _list_piece_days(number: int) -> list[Day]:
+    """Return the days whose pieces are on offer. The later ones arrive together, in an order that gives nothing away."""
+    guided, later = all_days()[:GUIDED_DAYS], all_days()[GUIDED_DAYS:]
+    if number <= GUIDED_DAYS:
+        return list(guided[:number])
+    return [*guided, *sorted(later, key=lambda each: each.file.piece)]
 
 
 def _find_owners_lines(step: Step, shop: str) -> list[tuple[int, str]]:

@@ -46,6 +46,9 @@ class TrialPlayback:
         # The verdict is about the worst-affected app, so that app has to be failing in the picture.
         own = [(e.start, e.end) for e in self.trial.worst_affected[1].outages if not e.is_cluster]
         spans = (self.trial.lost and own) or self.trial.failing_periods
+        # A script has several blows, and its verdict explains the one that cost the most.
+        if self.trial.failure.script:
+            spans = sorted(spans, key=lambda span: span[0] - span[1])
         for start, end in spans:
             if end > self.failure_start_ms:
                 return (max(start, self.failure_start_ms) + end) // 2

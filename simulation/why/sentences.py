@@ -21,7 +21,7 @@ SENTENCES = {
     "why-pods-there": "{lost} of the {total} {app} pods ran there.",
     "why-ingress": "An ingress controller, one of the cluster’s entrances, ran there.",
     "why-listed-ready": "Kubernetes still listed {nodes} as Ready.",
-    "why-grace": "It only reacts once the last heartbeat is {time} old.",
+    "why-grace": "It waits to be sure that the heartbeats have stopped.",
     "why-no-controller": "No controller was able to react.",
     "why-not-ready": "Kubernetes marked {node} NotReady.",
     "why-waited": "Kubernetes marked {node} NotReady, and gave it {time} to come back.",

@@ -145,13 +145,8 @@ def _undetected_step(scene: Scene) -> StepContent | None:
     # Without a quorum, the step about the quorum says why nothing happens.
     if not unnoticed or not scene.tables["quorum"]["etcd"]["has"]:
         return None
-    limit = scene.tables["settings"]["lab"]["grace_s"] * SECOND
     headline = sentence("listed-ready", nodes=", ".join(unnoticed))
-    detail = (
-        sentence("no-controller")
-        if lost[unnoticed[0]]["stalled"]
-        else sentence("grace", time=limit)
-    )
+    detail = sentence("no-controller" if lost[unnoticed[0]]["stalled"] else "grace")
     return StepContent([headline, detail], [*nodes, f"deployment/{scene.app}"], NODES_COMMAND)
 
 

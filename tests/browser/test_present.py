@@ -41,11 +41,11 @@ def check_an_outage_is_predicted_played_and_undone(presenter: Visitor, viewer: V
     move_focus(presenter, "ArrowDown", stage.locator("[data-power=worker-3]"))
     press("Enter")
     expect(viewer.page.locator("[data-caption]")).to_contain_text("worker-3 lost power")
-    expect(stage).to_contain_text(re.compile("hasn’t noticed.*NotReady in"))
+    expect(stage).to_contain_text(re.compile("hasn’t noticed.*notices in"))
     expect_large_text(presenter)
 
     press("h")
-    expect(stage).not_to_contain_text(re.compile("hasn’t noticed|NotReady in|gives up"))
+    expect(stage).not_to_contain_text(re.compile("hasn’t noticed|notices in|gives up"))
     expect(stage).to_contain_text("worker-3 lost power")
     press("h")
     press("PageDown")

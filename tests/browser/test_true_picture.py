@@ -32,7 +32,7 @@ def test_a_replay_published_on_engine_12_plays_through_its_power_off(visit):
     )
     expect(page.get_by_role("button", name="Pause")).to_have_count(0)
     worker = page.locator("[data-node=worker-2]")
-    expect(worker).to_contain_text("NotReady in")
+    expect(worker).to_contain_text("Kubernetes notices in")
     expect(worker.locator("[data-phase=ghost]").first).to_be_visible()
     expect(worker.locator("[data-phase=ok]")).to_have_count(0)
     assert visitor.errors == []

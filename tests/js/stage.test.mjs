@@ -230,10 +230,28 @@ test("a dead worker has the only clock, and Kubernetes has one voice until Detai
   const store = lab(SHOP, { dead: "worker-2" });
   store.tables.office["kube-controller-manager"] = { holder: "cp-1", lost: false };
   const { rows: [, { notes, countdown }], speech } = sceneOf(store);
-  assert.deepEqual([...wordsOf([notes]), textAt(countdown.text, NOW)], ["Off", "listed as Ready", "NotReady in 0:40"]);
+  assert.deepEqual([...wordsOf([notes]), textAt(countdown.text, NOW)], ["Off", "listed as Ready", "Kubernetes notices in 0:40"]);
   assert.deepEqual([speech.speaker, speech.text], ["Kubernetes", "worker-2 has gone quiet. I still list it as Ready."]);
   const detailed = sceneOf({ ...store, hasDetails: true });
+  assert.equal(textAt(detailed.rows[1].countdown.text, NOW), "NotReady in 0:40");
   assert.deepEqual([detailed.speech.speaker, wordsOf(detailed.queue.card.lines)[0]], ["Node controller", "Scheduler"]);
+});
+
+test("Kubernetes names every lost worker whose pods it still counts", () => {
+  const store = lab(SHOP.slice(0, 2).map((each) => ({ ...each, ready: false })));
+  store.tables.office["kube-controller-manager"] = { holder: "cp-1", lost: false };
+  const waiting = { fault: "off", phase: "waiting", due: NOW + 1_000 };
+  const tables = { ...withFacts(store.tables), lost: { "worker-1": waiting, "worker-2": waiting } };
+  const { speech } = buildScene({ store: withTables(store, tables), setup: WHOLE_LAB, explains: true });
+  assert.match(speech.text, /the ones on worker-1 and worker-2,/);
+});
+
+test("in the week, a pod with a low priority waits without marking the floors", () => {
+  const store = lab([...SHOP, pod("report-a", "", { cpu: 1900 })], { cores: [2, 2] });
+  const setup = { layers: [...WHOLE_LAB.layers, "widths"] };
+  const marks = (protection) => sceneOf(withTables(store, { protection }), { setup }).rows.map(({ wanted }) => wanted);
+  assert.deepEqual(marks({}), [1900, 1900]);
+  assert.deepEqual(marks({ "default/report-a": { "low-priority": false } }), [undefined, undefined]);
 });
 
 test("a recovery says what it cost, and stays finished when an app is scaled up", () => {

@@ -34,7 +34,7 @@ export const LINES = {
   "counts-lost-pods": [
     "ReplicaSet controller",
     (truth, params) =>
-      hasEnough(truth, params) && podsOfApp(truth, params.app).some(({ node, deleted }) => node === params.node && !deleted && isLost(truth, node)),
+      hasEnough(truth, params) && params.nodes.length > 0 && params.nodes.every((name) => isLost(truth, name) && podsOfApp(truth, params.app).some(({ node, deleted }) => node === name && !deleted)),
   ],
   "has-enough": ["ReplicaSet controller", hasEnough],
   created: ["ReplicaSet controller", hasChanged(1)],

@@ -353,7 +353,7 @@ def test_an_opening_is_told_in_beats_and_doesnt_name_the_fix():
     strikes = [at for at, _ in opening["recording"]["commands"]]
     assert list(times) == strikes and len(times) == 3
     assert sentences[0] in ("Zone a loses power.", "Zone b loses power.")
-    assert opening["detail"] == "Every pod of web, cart, pay had ended up in the dark zone."
+    assert opening["detail"] == "Pods never move back, so web, cart, pay ended up in one zone."
 
 
 def test_black_friday_shows_every_app_that_breaks_and_blames_the_lack_of_room():

@@ -109,6 +109,17 @@ def test_only_sundays_receipt_leads_to_the_vote_which_leads_to_monday(client):
     assert client.get("/week/shop").context["step"].start == "/night"
 
 
+def test_after_monday_the_pieces_on_offer_dont_give_the_answer_away(client):
+    def offer(day):
+        level = client.post("/week/start", {"day": day}, follow=True).context["page"]["level"]
+        return level["day"]["piece"], [each["name"] for each in level["pieces"] if each["about"]]
+
+    assert offer("monday") == ("autoscaler", ["replicas", "spread", "autoscaler"])
+    piece, tray = offer("tuesday")
+    assert piece is None and len(tray) == 7
+    assert offer("thursday") == offer("friday") == (None, tray)
+
+
 def test_a_newcomer_sees_saturdays_own_shop_and_one_button_that_stops_payments(client):
     saturday = take_frame(open_fresh_lab(registry.build_task(registry.all_days()[0])))
 
@@ -140,7 +151,7 @@ def test_the_next_step_follows_the_week_to_its_end(client):
     assert next_label(client) == "Take the 3 a.m. alert"
 
     finish_week(client)
-    assert next_label(client) == "Start lesson 1"
+    assert next_label(client) == "Start lesson 4"
 
 
 def test_a_lesson_from_a_receipt_leads_back_to_the_week_and_then_to_the_course(client):
@@ -227,6 +238,7 @@ def test_the_idea_waits_for_friday_and_the_file_marks_only_the_learners_lines(cl
     assert OWN_LINE in own and "preStop" in own and "image:" not in own
     assert "readinessProbe" not in own and "PodDisruptionBudget" not in own
     assert client.get("/week/shop.yaml").text == shop
+    assert '?from=week">Priority</a> <b>Customers come before reports.' in response.text
     assert "ingress-nginx, which was retired" in client.get("/week/shop").text
 
 
@@ -237,6 +249,7 @@ def test_the_file_marks_one_line_for_someone_who_only_changed_one(client):
     lines = client.get("/week/shop").context["lines"]
 
     assert [line for line, is_own in lines if is_own] == ["  replicas: 2"]
+    assert [each["piece"] for each in client.get("/week/shop").context["rules"]] == ["Replicas"]
 
 
 def test_the_shop_opens_in_a_free_lab_with_its_file_and_the_weeks_images(client):

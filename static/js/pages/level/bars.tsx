@@ -18,12 +18,15 @@ const amountOf = (value: number, { unit }: Budget) => String(unit === "cpu" ? va
 export const describeCost = (value: number, budget: Budget): string =>
   budget.unit === "cpu" ? t("{n} cores", { n: amountOf(value, budget) }) : t("{n} workers", { n: value });
 
+export const isOverBudget = (cost: number | null | undefined, budget: Budget | null): boolean =>
+  (cost ?? 0) > (budget?.limit ?? Infinity);
+
 export function BudgetMeter({ budget, cost }: { budget: Budget; cost?: number | null }): VNode {
   const { limit, unit } = budget;
   const numbers = { cost: typeof cost === "number" ? amountOf(cost, budget) : "…", limit: amountOf(limit, budget) };
   const used = unit === "cpu" ? t("{cost} of {limit} cores", numbers) : t("{cost} of {limit} workers", numbers);
   const share = (value: number) => `${(100 * value) / Math.max(SCALE * limit, cost ?? 0)}%`;
-  const isOver = (cost ?? 0) > limit;
+  const isOver = isOverBudget(cost, budget);
   return (
     <div id="budget" class={styles.budget} data-over={isOver || undefined}>
       <span data-announce={typeof cost === "number" || undefined}>
@@ -63,8 +66,10 @@ export function Stamps({ show }: { show: Show }): VNode {
 
 /** `guess` is the app that the learner expected to break, or "" for none. */
 export function Guess({ guess, victims }: { guess: string; victims: string[] }): VNode {
-  const isRight = guess === EVERYTHING ? victims.length > 2 : guess ? victims.includes(guess) : !victims.length;
-  const miss = victims.length ? t("Not quite: it was {apps}.", { apps: listed(victims) }) : t("Not quite.");
+  const [isAll, apps] = [victims.length > 2, listed(victims)];
+  const isRight = guess === EVERYTHING ? isAll : victims.join() === guess;
+  const answer = isAll ? t("All three broke.") : victims.length ? t("It was {apps}.", { apps }) : "";
+  const miss = `${victims.includes(guess) ? t("Partly.") : t("Not quite.")} ${answer}`;
   return (
     <ul class={styles.stamps} data-announce>
       <li data-survived={isRight || undefined} aria-current={!isRight}>

@@ -7,12 +7,14 @@ import type { Moment } from "../../core/past.ts";
 import { sendAndWait } from "../../core/requests.ts";
 import { tracked } from "../../core/signals.ts";
 import { report } from "../../workspace/tools.tsx";
+import { addRepair, listEvents, type RunEvent } from "./events.ts";
 import type { Pieces } from "./pieces.ts";
 import type { DialValue, Disaster, Preview, TrialResult } from "./types.ts";
 
 export interface Run extends NonNullable<Preview["run"]> {
   trial: TrialResult;
   moments: Moment[];
+  events: RunEvent[];
   lengthMs: number;
   decisiveMs: number;
 }
@@ -21,7 +23,14 @@ function toRun({ recording, trials, run, decisive_ms }: Preview): Run | null {
   if (!recording || !run) return null;
   const [moments, trial] = [foldFrames(recording.frames), trials.find((each) => each.is_played)!];
   const lengthMs = moments.at(-1)!.at - moments[0].at;
-  return { ...run, trial, moments, lengthMs, decisiveMs: Math.min(decisive_ms!, lengthMs) };
+  return {
+    ...run,
+    trial,
+    moments,
+    events: addRepair(listEvents(recording), moments),
+    lengthMs,
+    decisiveMs: Math.min(decisive_ms!, lengthMs),
+  };
 }
 
 export class Bench {
@@ -105,7 +114,8 @@ export class Bench {
       [this.run, this.isWaiting] = [run, isWaiting];
       if (!run) return;
       // Staying at one moment shows what the dial changed, unless the trouble has moved.
-      const isTelling = run.trial.is_survived || run.trial.failing.some(([a, b]) => a <= this.atMs && this.atMs < b);
+      const isFailing = run.trial.failing.some(([a, b]) => a <= this.atMs && this.atMs < b);
+      const isTelling = run.trial.is_survived || (isFailing && run.detail === last?.detail);
       this.atMs = this.ghost && isTelling ? Math.min(this.atMs, run.lengthMs) : run.decisiveMs;
     });
   }

@@ -25,6 +25,7 @@ import type { Task } from "../task/types.ts";
 import { BudgetMeter, Guess, MainButton, Stamps, type Step } from "./bars.tsx";
 import { Bench } from "./bench.ts";
 import { caption, describeOpening, describePreparation, describeProgress, describeVerdict } from "./captions.ts";
+import { chooseVictory } from "./events.ts";
 import { BESIDE_CARD, listLayers } from "./layers.ts";
 import styles from "./level.module.css";
 import { Morning } from "./morning.tsx";
@@ -41,7 +42,6 @@ type Picture = Narrator["picture"];
 
 /** A survived disaster stays on screen for this long before the power comes back. */
 const WIN_MS = 1_400;
-const GUIDED_DAYS = 3;
 
 const options = new URLSearchParams(location.search);
 
@@ -112,10 +112,13 @@ export class Level implements Narrator {
           report={this.#win}
         />
       );
-    const about = data.day && pieces.open?.name === this.#todaysPiece ? data.day.piece : "";
     return (
       pieces.open && (
-        <PieceCard pieces={pieces} about={about} onEdit={() => this.session.tools.edit("File", task.file)} />
+        <PieceCard
+          pieces={pieces}
+          store={this.session.lab.store}
+          onEdit={() => this.session.tools.edit("File", task.file)}
+        />
       )
     );
   }
@@ -175,9 +178,9 @@ export class Level implements Narrator {
     return this.#phase === "building" && !this.#show && !this.loop.why;
   }
 
-  /** A won day shows its run's end, which is the shop as it won. */
   #showRun(): void {
-    const moment = this.#win ? this.#bench.run?.moments.at(-1) : this.#bench.moment;
+    const { run } = this.#bench;
+    const moment = this.#win ? run && chooseVictory(run) : this.#bench.moment;
     if (moment && this.#isOnBench) untracked(() => this.session.lab.store.past.show(moment));
   }
 
@@ -185,17 +188,12 @@ export class Level implements Narrator {
     return this.attempt.state.tasks[0].has_commands;
   }
 
-  /** The first days open their piece. After that, finding the right one is part of the puzzle. */
-  get #isEarly(): boolean {
-    return Boolean(this.data.day) && this.pieces.all.length <= GUIDED_DAYS;
-  }
-
   get #opensDial(): boolean {
-    return this.#isEarly || this.#losses > 0;
+    return Boolean(this.#todaysPiece) || this.#losses > 0;
   }
 
   get #todaysPiece() {
-    return this.data.day && this.pieces.all.at(-1)?.name;
+    return this.data.day?.piece ?? undefined;
   }
 
   #playing(show: Show): Picture {
@@ -225,7 +223,8 @@ export class Level implements Narrator {
         ...(!day!.is_release && { select: this.#picker(Object.keys(day!.apps), (app) => this.#open(app)) }),
       };
     if (this.#phase === "opening") return { ...still, caption: caption("", data.goal) };
-    if (this.#win) return { ...still, caption: caption("ok", this.#win.headline, day ? "" : this.#win.detail) };
+    if (this.#win)
+      return { ...still, newSince: Infinity, caption: caption("ok", this.#win.headline, day ? "" : this.#win.detail) };
     const hint = {
       label: t("Hint"),
       isBusy: attempt.pending.includes("hint"),
@@ -396,7 +395,7 @@ export class Level implements Narrator {
     this.session.actions.look(null);
     const { pieces } = this;
     if (dial && this.#opensDial) pieces.show(...dial);
-    else if (disaster) pieces.show(this.#isEarly ? this.#todaysPiece! : null);
+    else if (disaster) pieces.show(this.#todaysPiece ?? null);
     else if (dial) {
       pieces.show(null);
       pieces.suspect = dial[0];

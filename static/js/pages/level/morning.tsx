@@ -17,7 +17,7 @@ export function Morning({ day, file, onGuess }: { day: Day; file: string; onGues
         <Excerpt
           file={file}
           lines={changes}
-          focus={changes.findLast(([, text]) => /image:|cpu:/.test(text))?.[0]}
+          focus={changes.findLast(([, text]) => text.includes("image:"))?.[0]}
           status={t("The owner’s change")}
         />
       )}

@@ -2,7 +2,11 @@
 
 import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import type { Store } from "../../core/store.ts";
 import { IconButton } from "../../ui/button.tsx";
+import { textAt } from "../../views/stage/model/scene.ts";
+import { describeDeployment } from "../../views/stage/model/workloads.ts";
+import { Slots } from "../../views/stage/plane.tsx";
 import { t } from "../../words.js";
 import { Excerpt } from "./excerpt.tsx";
 import cards from "./level.module.css";
@@ -15,8 +19,14 @@ import type { DialValue, Line, PieceName } from "./types.ts";
 /** These cost nothing, and every app should have them. With the others, choosing the app is the point. */
 const FOR_EVERY_APP: PieceName[] = ["spread", "budget"];
 
-export function PieceCard({ pieces, about, onEdit }: { pieces: Pieces; about: string; onEdit(): void }): VNode {
-  const { name } = pieces.open!;
+interface Props {
+  pieces: Pieces;
+  store: Store;
+  onEdit(): void;
+}
+
+export function PieceCard({ pieces, store, onEdit }: Props): VNode {
+  const { name, about } = pieces.open!;
   const dials = pieces.chosen.flatMap((app) => pieces.dial(app) ?? []);
   const card = useRef<HTMLElement>(null);
   // The card comes before its button in the tab order.
@@ -31,8 +41,8 @@ export function PieceCard({ pieces, about, onEdit }: { pieces: Pieces; about: st
       <p class={styles.about} data-announce data-dial={dials.length > 0 || undefined}>
         {about} {!dials.length && <b>{name === "priority" ? t("Which app can wait?") : t("Which app needs it?")}</b>}
       </p>
-      <Apps pieces={pieces} />
-      {dials.length > 0 && <Stops pieces={pieces} dials={dials} />}
+      <Apps pieces={pieces} store={store} />
+      {dials.length > 0 && <Stops pieces={pieces} store={store} dials={dials} />}
       {dials[0]?.lines && (
         <Excerpt
           file={pieces.file}
@@ -51,7 +61,8 @@ export function PieceCard({ pieces, about, onEdit }: { pieces: Pieces; about: st
   );
 }
 
-function Apps({ pieces }: { pieces: Pieces }): VNode {
+/** The card stands in the control plane's place, so each app has its Deployment's pods at the moment on screen. */
+function Apps({ pieces, store }: Pick<Props, "pieces" | "store">): VNode {
   const { apps, chosen } = pieces;
   const { name } = pieces.open!;
   const isAll = chosen.length > 1 && chosen.length === apps.length;
@@ -59,15 +70,22 @@ function Apps({ pieces }: { pieces: Pieces }): VNode {
     <div class={styles.apps} role="group" aria-label={t("Apps")}>
       {apps.map((app, index) => {
         const value = pieces.dial(app)!.applied;
+        const deployment = describeDeployment(store, app);
         return (
           <button
             key={app}
             data-first={(!index && !chosen.length) || undefined}
             type="button"
+            style={{ "--app": deployment?.color }}
+            aria-description={deployment?.label}
             aria-pressed={!isAll && chosen.includes(app)}
             onClick={() => pieces.choose([app])}
           >
-            <b>{app}</b> <small>{describeStop(name, value)}</small>
+            <span>
+              <b>{app}</b>{" "}
+              {value !== null && (name !== "replicas" || !deployment) && <small>{describeStop(name, value)}</small>}
+            </span>
+            {deployment && <Slots slots={deployment.slots} />}
           </button>
         );
       })}
@@ -80,14 +98,15 @@ function Apps({ pieces }: { pieces: Pieces }): VNode {
   );
 }
 
-function Stops({ pieces, dials }: { pieces: Pieces; dials: Dial[] }): VNode {
-  const { name, stops } = pieces.open!;
+function Stops({ pieces, store, dials }: Pick<Props, "pieces" | "store"> & { dials: Dial[] }): VNode {
+  const { name } = pieces.open!;
   const isTurning = pieces.pending > 0 && pieces.stops.includes(pieces.turnedTo);
   const value = isTurning ? pieces.turnedTo : dials[0].value;
   const isShared = isTurning || dials.every((each) => each.value === value);
   // The file may have a value between the stops.
-  const values: DialValue[] = [...new Set([...stops, ...(value === null ? [] : [value])])];
-  if (values.every((each) => typeof each === "number")) values.sort((a, b) => Number(a) - Number(b));
+  const values: DialValue[] = [...new Set([...pieces.stops, value ?? pieces.stops[0]])];
+  values.sort((a, b) => (typeof a === "number" && typeof b === "number" ? a - b : 0));
+  const [, count] = (dials.length === 1 && describeDeployment(store, pieces.chosen[0])?.lines[0]) || [];
   return (
     <div
       id="dial"
@@ -96,9 +115,12 @@ function Stops({ pieces, dials }: { pieces: Pieces; dials: Dial[] }): VNode {
       aria-labelledby="dial-name"
       data-blamed={pieces.isBlamed || undefined}
     >
-      <p id="dial-name">{wordsFor(name).dial}</p>
+      <p>
+        <span id="dial-name">{wordsFor(name).dial}</span>{" "}
+        {count && <span data-level={count.level || undefined}>{textAt(count.text, store.readAt)}</span>}
+      </p>
       <div>
-        {(name === "replicas" ? values : [null, ...values]).map((stop) => (
+        {values.map((stop) => (
           <button
             key={stop}
             type="button"

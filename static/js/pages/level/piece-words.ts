@@ -32,4 +32,10 @@ export function wordsFor(piece: PieceName): Words {
 }
 
 export const describeStop = (piece: PieceName, value: DialValue): string =>
-  value === null ? t("Not set") : value === "custom" ? t("Custom") : wordsFor(piece).stop(value);
+  value === null
+    ? piece === "priority"
+      ? t("Normal")
+      : t("Not set")
+    : value === "custom"
+      ? t("Custom")
+      : wordsFor(piece).stop(value);

@@ -20,6 +20,8 @@ export interface Piece {
   name: PieceName;
   stops: (number | string)[];
   initial: number | string;
+  /** What it does. Only a day says. */
+  about?: string;
 }
 
 export interface Day {
@@ -27,8 +29,8 @@ export interface Day {
   title: string;
   subject: string;
   owner: string;
-  /** What today's piece does. */
-  piece: string;
+  /** The first days hand over their piece. After that, finding the right one is the puzzle. */
+  piece: PieceName | null;
   thanks: string;
   takeaway: string;
   /** The name that the learner gave their shop, or "". */
@@ -52,7 +54,6 @@ export interface LevelData {
   lesson: string;
   rules: Text[];
   budget: Budget | null;
-  /** On a day, the last one is new. */
   pieces: Piece[];
   day?: Day;
 }

@@ -73,6 +73,20 @@ export function PlaneView({
   );
 }
 
+export function Slots({ id, slots }: { id?: string; slots: Workload["slots"] }): VNode {
+  const isBar = sum(slots.map(([, count]) => count)) > SLOTS_MAX;
+  const marks = slots.flatMap(([slot, count]) =>
+    isBar ? [{ slot, count }] : Array.from({ length: count }, () => ({ slot, count: 0 })),
+  );
+  return (
+    <span class={styles.slots} data-slots={id}>
+      {marks.map(({ slot, count }, i) => (
+        <i key={i} data-slot={slot} style={{ flex: count ? `${count} 1 0` : undefined }} />
+      ))}
+    </span>
+  );
+}
+
 export function WorkloadView({ view, workload }: { view: View; workload: Workload }): VNode {
   const { controls } = view;
   const {
@@ -84,10 +98,6 @@ export function WorkloadView({ view, workload }: { view: View; workload: Workloa
     color,
   } = workload;
   const body = selectProps(view, workload);
-  const isBar = sum(slots.map(([, count]) => count)) > SLOTS_MAX;
-  const marks = slots.flatMap(([slot, count]) =>
-    isBar ? [{ slot, count }] : Array.from({ length: count }, () => ({ slot, count: 0 })),
-  );
   return (
     <Box
       {...highlightProps(view, workload.names)}
@@ -100,11 +110,7 @@ export function WorkloadView({ view, workload }: { view: View; workload: Workloa
       <Box {...body} label={body.onSelect && body.label} class={styles.body}>
         <Lines view={view} lines={[title]} />
         <span class={styles.counts}>
-          <span class={styles.slots} data-slots={key}>
-            {marks.map(({ slot, count }, i) => (
-              <i key={i} data-slot={slot} style={{ flex: count ? `${count} 1 0` : undefined }} />
-            ))}
-          </span>
+          <Slots id={key} slots={slots} />
           <Protections protections={workload.protections} />
         </span>
       </Box>

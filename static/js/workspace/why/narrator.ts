@@ -15,6 +15,7 @@ export interface Narrator {
       | "setup"
       | "controls"
       | "hidesFaults"
+      | "newSince"
       | "select"
       | "isProjected"
     >

@@ -38,11 +38,15 @@ const placesOf = ({ state }: Moment): string =>
     .map(([key, { node }]) => key + node)
     .join();
 
-/** Return the moments at which pods came or went, and the one before. There are none if no pod moved. */
+/** Return the indexes of the moments at which pods came or went. */
+const findMoves = (moments: Moment[]): number[] =>
+  moments.flatMap((each, index) => (index && placesOf(each) !== placesOf(moments[index - 1]) ? index : []));
+
+/** Return a setup's first moment and its moves. There are none if no pod moved. */
 function listMoves(setup?: Recording): Moment[] {
   const moments = foldFrames(setup?.frames ?? []);
-  const moves = moments.filter((each, index) => !index || placesOf(each) !== placesOf(moments[index - 1]));
-  return moves.length > 1 ? moves : [];
+  const moves = findMoves(moments);
+  return moves.length ? [0, ...moves].map((index) => moments[index]) : [];
 }
 
 export class Trial extends FrameCursor {
@@ -66,7 +70,7 @@ export class Trial extends FrameCursor {
     const lastBy = (time: number) => shown.findLastIndex(({ at }) => at <= time);
     const held = [0, ...commands.map(([at]) => lastBy(at) + 1)];
     const rests = beats.length ? [...beats.slice(1).map(([at]) => lastBy(at)), lastBy(start + decisive_ms)] : [];
-    const moved = shown.flatMap((each, index) => (index && placesOf(each) !== placesOf(shown[index - 1]) ? index : []));
+    const moved = findMoves(shown);
     if (showsRepair) rests.push(...moved.slice(0, 1));
     const hurt = shown.findIndex(({ at }) => at >= start + (losses?.failing[0]?.[0] ?? Infinity));
     const holdMs = Math.min(HOLD_MS, HOLDS_MS_MAX / new Set(held).size);

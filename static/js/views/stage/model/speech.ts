@@ -5,7 +5,7 @@
 
 import type { PodRow, Tables, WorkloadRow } from "../../../core/rows.ts";
 import { quorumOf } from "../../../core/quorum.ts";
-import { many, number, t } from "../../../words.js";
+import { listed, many, number, t } from "../../../words.js";
 import { namesComponents, type View } from "../view.ts";
 import { recentDecision } from "./deployment-history.ts";
 import { isFinished } from "./pods.ts";
@@ -32,8 +32,8 @@ const LINES = {
   "refuses-eviction": (params: App) =>
     t("Removing this {app} pod would break its disruption budget, so I refuse.", params),
   "no-heartbeat": (params: { node: string }) => t("{node} has gone quiet. I still list it as Ready.", params),
-  "counts-lost-pods": (params: Counts & { node: string }) =>
-    `${asked(params)} ${t("I still count the ones on {node}, so I add none.", params)}`,
+  "counts-lost-pods": (params: Counts & { nodes: string[] }) =>
+    `${asked(params)} ${t("I still count the ones on {nodes}, so I add none.", { nodes: listed(params.nodes) })}`,
   "has-enough": (params: Counts) => `${asked(params)} ${many("There is {n}.", "There are {n}.", params.counted)}`,
   created: (params: Counts & { n: number }) =>
     `${asked(params)} ${t("I counted {counted}, so I created {n}.", params)}`,
@@ -94,15 +94,18 @@ function lostNode(store: Tables): Speech | undefined {
   const waiting = podsOf(store)
     .map(([, pod]) => pod)
     .filter((pod) => !pod.system && pod.deleting === null && store.table("lost")[pod.node]?.phase === "waiting")
-    .flatMap(({ node, workload }) => {
+    .flatMap(({ workload }) => {
       const counts = countsOf(store, workload);
-      return counts ? [{ node, ...counts, ready: counts.pods.filter(({ ready }) => ready).length }] : [];
+      return counts ? [{ ...counts, ready: counts.pods.filter(({ ready }) => ready).length }] : [];
     });
   // The app with the fewest pods left is hurt the most.
   const [worst] = waiting.sort((a, b) => a.ready - b.ready);
   if (!worst) return undefined;
-  const { app, wanted, counted, node } = worst;
-  return quote("replicaset", "counts-lost-pods", { app, wanted, counted, node });
+  const { app, wanted, counted, pods } = worst;
+  const nodes = [...new Set(pods.map(({ node }) => node))]
+    .filter((node) => store.table("lost")[node]?.phase === "waiting")
+    .sort();
+  return quote("replicaset", "counts-lost-pods", { app, wanted, counted, nodes });
 }
 
 /** Explain what a Service lists, where that's why its requests fail. */

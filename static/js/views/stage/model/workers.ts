@@ -1,7 +1,7 @@
 // A cluster's workers as rows, grouped by zone where zones matter.
 
 import { appColor } from "../../../cluster/color.ts";
-import { isProxy, namesOf, SPARE } from "../../../cluster/inventory.ts";
+import { isProxy, namesOf, queuedPods, SPARE } from "../../../cluster/inventory.ts";
 import { nodeStatus, STATUS_OF_LETTER, statusWord } from "../../../cluster/status.ts";
 import type { PodRow, Tables } from "../../../core/rows.ts";
 import { quorumOf } from "../../../core/quorum.ts";
@@ -59,7 +59,11 @@ export function buildWorkers(
     isLarge || has(view, "only")
       ? workers.filter((name) => machines.includes(name))
       : [...hosts, ...entries, ...workers];
-  const shortage = view.explains ? findShortage(store) : undefined;
+  // In the week, a pod with a low priority is meant to wait, so it's no sign of trouble.
+  const isMeantToWait = (pod: PodRow) =>
+    has(view, "widths") && "low-priority" in (store.table("protection")[podKey(pod)] ?? {});
+  const urgent = queuedPods(store).filter((pod) => !isMeantToWait(pod));
+  const shortage = view.explains ? findShortage(store, urgent) : undefined;
   const wanted = shortage?.resource === resource ? shortage.pod[resource] : 0;
   const rows = names.map((name) =>
     workerRow(
@@ -207,7 +211,11 @@ function recoveryOf(view: View, name: string, blocks: Block[]): { countdown?: Co
     return {
       isOver,
       countdown: {
-        text: isOver ? t("These pods stay Terminating") : t("Still running, listed as Terminating"),
+        text: !isOver
+          ? t("Still running, listed as Terminating")
+          : namesComponents(view)
+            ? t("These pods stay Terminating")
+            : t("Kubernetes gave up on these pods"),
         term: "evicted",
       },
     };
@@ -217,7 +225,13 @@ function recoveryOf(view: View, name: string, blocks: Block[]): { countdown?: Co
   const share = (now: number) => progress(timer, now);
   const countdown: Countdown =
     phase === "unnoticed"
-      ? { text: (now) => t("NotReady in {left}", { left: timeLeft(due, now) }), term: "notready" }
+      ? {
+          text: (now) =>
+            namesComponents(view)
+              ? t("NotReady in {left}", { left: timeLeft(due, now) })
+              : t("Kubernetes notices in {left}", { left: timeLeft(due, now) }),
+          term: "notready",
+        }
       : {
           text: (now) =>
             !namesComponents(view)

@@ -35,6 +35,13 @@ export function buildWorkloads(view: View): { heading: Span[]; workloads: Worklo
   return { heading, workloads: rows.map(([key, row]) => workloadOf(view, key, row)), vacancies: present(vacancy) };
 }
 
+/** Return an app's card, for a page that shows it away from the stage. */
+export function describeDeployment(store: View["store"], name: string): Workload | undefined {
+  const key = `default/Deployment/${name}`;
+  const row = store.table("workload")[key];
+  return row && workloadOf({ store, setup: { layers: [] }, explains: true }, key, row);
+}
+
 function workloadOf(view: View, key: string, row: WorkloadRow): Workload {
   const { store } = view;
   const { kind, ns, name } = row;
