@@ -136,7 +136,6 @@ def test_dragged_edited_and_typed_changes_all_reach_tomorrows_file(visit: Visit)
     page = visitor.page
     page.goto(visitor.submit("/week/start", day="sunday"))
     tap(visitor, "All three", "#morning")
-    read(visitor, "No. Zone a stays empty.")
     read(visitor, "You called it.", "#controls")
     tap(visitor, "Try to prevent it")
     spread = page.locator("#tray").get_by_role("button", name="Spread")

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { addRepair, chooseVictory, listEvents, nameEvent } from "../../static/js/pages/level/events.ts";
+import { addRepair, chooseVictory, describeReturn, listEvents, nameEvent } from "../../static/js/pages/level/events.ts";
 
 const moments = [100, 200, 300, 400].map((at) => ({ at }));
 const eventsOf = (...commands) => listEvents({ frames: [[100]], commands });
@@ -18,6 +18,13 @@ test("a dead worker's run marks when its pods are replaced", () => {
   const run = moments.map(({ at }, i) => ({ at, state: { lost: { "worker-2": { phase: phases[i] } } } }));
   assert.deepEqual(addRepair(eventsOf([100, "power-off worker-2"]), run).map(({ atMs }) => atMs), [0, 200]);
   assert.deepEqual(addRepair(FRIDAY, run), FRIDAY);
+});
+
+test("Sunday's question is answered from where the pods are", () => {
+  const pod = { proxy: { node: "worker-1", system: true, deleting: null }, old: { node: "worker-1", deleting: 5 }, web: { node: "worker-3", deleting: null } };
+  const tables = { pod, machine: { "worker-1": { zone: "a" }, "worker-3": { zone: "b" } } };
+  const answers = ["a", "b"].map((zone) => describeReturn({ table: (name) => tables[name] }, zone));
+  assert.deepEqual(answers, ["No. Zone a stays empty.", "No, but zone b has pods again."]);
 });
 
 test("a win shows the repaired shop, or a rush's crowd before the power cut", () => {

@@ -134,7 +134,7 @@ const SENTENCES = {
   "early-exit": (truth, { app }, { before }) => podsOfApp(before, app).some(({ key }) => !readyPods(truth, app).some((pod) => pod.key === key)),
   ingress: (truth) => isFailing(truth.routes) && controllersOf(truth).some(({ node }) => isDown(truth, node)),
   "listed-ready": (truth, { nodes }) => list(nodes).every((node) => !isNotReady(truth, { node })),
-  grace: ({ grace }, { time }) => grace === time,
+  grace: (truth) => truth.nodes.some((node) => isSilent(truth, node) && !isNotReady(truth, { node })),
   "not-ready": isNotReady,
   waited: isWait,
   "several-waited": isWait,

@@ -160,7 +160,6 @@ def records(world):
             for each in world.store.list("HorizontalPodAutoscaler")
         },
         "jobs": [key.rpartition("/")[2] for key in world.store.keys("Job")],
-        "grace": world.settings.node_monitor_grace,
         "nodes": list(world.store.keys(Node)),
         "cordoned": [e.metadata.name for e in world.store.list(Node) if e.spec.unschedulable],
         "notReady": _not_ready(world),

@@ -1,6 +1,5 @@
 // The sentence above a level's picture, at each point of its loop.
 
-import type { Tables } from "../../core/rows.ts";
 import { captionOf } from "../../views/stage/caption/caption.ts";
 import type { Caption } from "../../views/stage/model/scene.ts";
 import { t } from "../../words.js";
@@ -8,7 +7,7 @@ import type { LabSession } from "../../workspace/lab/session.ts";
 import type { Attempt } from "../task/attempt.ts";
 import { isOverBudget } from "./bars.tsx";
 import type { Bench, Run } from "./bench.ts";
-import { listEvents, zoneOf } from "./events.ts";
+import { describeReturn, listEvents, zoneOf } from "./events.ts";
 import type { Pieces } from "./pieces.ts";
 import type { Show } from "./show.ts";
 import type { LevelData, Report } from "./types.ts";
@@ -34,14 +33,6 @@ export function describeProgress({ trial, played, isSecond, recorded }: Show, { 
   const zone = event?.kind === "on" && zoneOf(event);
   const result = zone ? describeReturn(lab.store, zone) : live.level && live.happened;
   return caption(live.level && "warn", trial.beat ?? `${played.title}…`, trial.isResting ? result : "");
-}
-
-/** Answer the question whether any pods move back to a zone. */
-function describeReturn(store: Tables, zone: string): string {
-  const hasPods = Object.values(store.table("pod")).some(
-    (pod) => !pod.system && pod.deleting === null && store.table("machine")[pod.node]?.zone === zone,
-  );
-  return hasPods ? t("No, but zone {zone} has pods again.", { zone }) : t("No. Zone {zone} stays empty.", { zone });
 }
 
 export function describeOpening(report: Report, { day, goal }: LevelData): Caption {

@@ -2,6 +2,7 @@
 
 import type { Recording } from "../../core/frame-cursor.ts";
 import type { Moment } from "../../core/past.ts";
+import type { Tables } from "../../core/rows.ts";
 import { t } from "../../words.js";
 
 const KINDS = {
@@ -50,4 +51,12 @@ export function nameEvent(event: RunEvent): string {
 export function chooseVictory({ moments, events }: { moments: Moment[]; events: RunEvent[] }): Moment | undefined {
   const cut = events[0]?.kind === "rush" ? events.find(({ kind }) => kind === "off") : undefined;
   return moments.findLast(({ at }) => at < moments[0].at + (cut?.atMs ?? Infinity));
+}
+
+/** Answer the question whether any pods move back to a zone. */
+export function describeReturn(store: Tables, zone: string): string {
+  const hasPods = Object.values(store.table("pod")).some(
+    (pod) => !pod.system && pod.deleting === null && store.table("machine")[pod.node]?.zone === zone,
+  );
+  return hasPods ? t("No, but zone {zone} has pods again.", { zone }) : t("No. Zone {zone} stays empty.", { zone });
 }
