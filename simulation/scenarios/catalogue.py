@@ -22,6 +22,11 @@ LARGEST = 5_000
 
 def names() -> list[str]:
     """Return the names of all scenarios."""
+    return list(_read_names())
+
+
+@cache
+def _read_names() -> list[str]:
     return sorted(path.stem for path in FOLDER.glob("*.yaml"))
 
 
