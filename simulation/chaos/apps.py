@@ -167,7 +167,7 @@ def find_apps(world: World, notes: list[Reason], only_serving_counts: bool = Fal
             broken_reason = reason("never-ready", app=names[key])
         if broken_reason:
             hint = hints.get(key) if broken_reason.key in SYMPTOMS else None
-            broken_reason = _find_unit_mistake(workload) or hint or broken_reason
+            broken_reason = _find_spec_mistake(workload) or hint or broken_reason
         apps.append(App(key, names[key], ready, tuple(services[key]), routes, broken_reason))
     apps += [App(key, names[key], broken=problem) for key, problem in errors.items()]
     # Any other problem is a better explanation than a route that fails.
@@ -190,7 +190,9 @@ def is_serious(problem: Reason) -> bool:
     )
 
 
-def _find_unit_mistake(workload: Workload) -> Reason | None:
+def _find_spec_mistake(workload: Workload) -> Reason | None:
+    if getattr(workload.obj.spec, "paused", False) and not workload.pods:
+        return reason("paused-rollout", app=workload.name)
     limits = (each.resources.limits.memory for each in workload.template.spec.containers)
     if any(limit and limit < 100_000 for limit in limits):
         return reason("tiny-memory", app=workload.name)

@@ -51,6 +51,7 @@ SENTENCES = {
     "chaos-max-unavailable": "`maxUnavailable` let the rollout stop every `{app}` pod before a new one was ready.",
     "chaos-rollout-only-pod": "The rollout had to stop the only `{app}` pod before it could start the new one.",
     "chaos-stuck-rollout": "The rollout of `{app}` never finished.",
+    "chaos-paused-rollout": "`{app}` is paused, so its rollout never started.",
     "chaos-stopping": "Old `{app}` pods stopped while requests were still being sent to them, because no `preStop` sleep kept them serving long enough.",
     "chaos-starting": "New `{app}` pods got requests before the app was listening, because no readiness probe held them back.",
     "chaos-lacks-probe": "`{app}` has no readiness probe, so a new pod can get requests before the app is listening.",
@@ -192,7 +193,7 @@ SENTENCES = {
 }
 
 _TAUGHT_IN = {
-    "you-only-say-how-many": "bare-pod recreate max-unavailable stuck-rollout overloaded-rollout",
+    "you-only-say-how-many": "bare-pod recreate max-unavailable stuck-rollout paused-rollout overloaded-rollout",
     "a-node-dies": "only-pod cluster-detection",
     "place-pods-on-nodes": "one-node overloaded fewer-pods",
     "probe-a-container": "no-pods starting lacks-probe",

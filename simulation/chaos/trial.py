@@ -186,7 +186,9 @@ class TrialRun:
             if words[1] == "drain":
                 cause = explain_blocked_drain(self._world, app, words[2])
             elif self._failure.id == f"rollout/{app.key}" and not self._is_progressing(app):
-                cause = reason("stuck-rollout", app=app.name)
+                workload = find_workload(self._world, app.key)
+                is_paused = workload and getattr(workload.obj.spec, "paused", False)
+                cause = reason("paused-rollout" if is_paused else "stuck-rollout", app=app.name)
             if cause:
                 self._stuck.setdefault(app.key, [cause, *problems.get(app.key, [])])
                 is_explained = True

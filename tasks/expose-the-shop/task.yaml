@@ -13,8 +13,8 @@ setup:
 healthy: [web, web-next, pay]
 may_break:
   closed pay: Only the storefront may call pay.
-  exposed: The Gateway is a new way in.
-  published shop.local: The Gateway serves the shop's paths.
+  exposed envoy-gateway-system: The Gateway is a new way in.
+  published web|web-next|cart shop.local: The Gateway serves the shop's paths.
   answer shop.local: Some customers get the new version.
 hints: [gateway, gateway, routes, canary, canary, policy, policy]
 checks:

@@ -43,24 +43,17 @@ healthy: []
 checks:
   schedule:
     points: 2
-    # Create every Job, but suspended, so that only the schedule counts here.
-    do:
-      - >-
-        kubectl -n {ns} patch cronjob {job} -p '{"spec":{"concurrencyPolicy":"Allow",
-        "jobTemplate":{"spec":{"suspend":true}}}}'
-      - wait 5s
-      - kubectl -n {ns} delete jobs --all --wait=false
-      - wait 60m
-    # A run that is due just as the hour ends can count as an extra one.
     expect: >-
-      objects("Job", "", "{ns}").filter(j, j.metadata.name.matches("^{job}-[0-9]+$")).size() - 60 / {every} in [0, 1]
+      schedule("{ns}/{job}").shortest == {every} && schedule("{ns}/{job}").longest == {every}
+      && !object("CronJob", "{ns}/{job}").spec.suspend
     within: 1s
     near:
       missing: '!object("CronJob", "{ns}/{job}").exists'
       suspended: object("CronJob", "{ns}/{job}").spec.suspend
     values:
       schedule: object("CronJob", "{ns}/{job}").spec.schedule
-      count: objects("Job", "", "{ns}").size()
+      shortest: schedule("{ns}/{job}").shortest
+      longest: schedule("{ns}/{job}").longest
   template:
     points: 2
     do:
@@ -74,6 +67,7 @@ checks:
       other-work: object("Job", "{ns}/grader-run").status.succeeded > 0
     values:
       status: pods("{ns}/grader-run")[0].status
+      log: log("{ns}/grader-run")
   next-run:
     points: 2
     do:
@@ -138,6 +132,14 @@ partial:
         kubectl -n {ns} patch cronjob {job} --type=json
         -p '[{"op":"replace","path":"/spec/jobTemplate/spec/template/spec/{field}","value":"{right}"}]'
       - kubectl -n {ns} patch cronjob {job} -p '{"spec":{retime}}'
+  some-days:
+    earns: [template, next-run]
+    do:
+      - >-
+        kubectl -n {ns} patch cronjob {job} --type=json
+        -p '[{"op":"replace","path":"/spec/jobTemplate/spec/template/spec/{field}","value":"{right}"}]'
+      - kubectl -n {ns} patch cronjob {job} -p '{"spec":{"suspend":false,"schedule":"*/{every} * 1-30 * *"}}'
+      - kubectl -n {ns} delete jobs --all
   skips-the-script:
     earns: []
     do:

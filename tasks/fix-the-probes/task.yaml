@@ -88,7 +88,11 @@ checks:
     expect: pods("{ns}/{app}").exists(p, p.restarts > 0)
     within: 150s
     near:
-      disabled: "true"
+      disabled: >-
+        !object("Deployment", "{ns}/{app}").exists || !object("Deployment", "{ns}/{app}").spec.template.spec.containers.exists(c,
+        has(c.readinessProbe) && has(c.livenessProbe) && [c.readinessProbe, c.livenessProbe].all(p,
+        has(p.httpGet) && p.periodSeconds * p.failureThreshold <= 120))
+      frozen: pods("{ns}/{app}").all(p, p.restarts == 0)
   app:
     unchanged:
       - deployment("{ns}/{app}").replicas

@@ -71,7 +71,7 @@ checks:
     expect: file("extra.txt") == ""
     within: 1s
     near:
-      extra: "true"
+      extra: file("extra.txt") != ""
     values:
       extra: file("extra.txt")
 solution:

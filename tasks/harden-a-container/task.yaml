@@ -39,7 +39,9 @@ checks:
       not-dropped: >-
         object("Deployment", "{ns}/{app}").spec.template.spec.containers.all(c,
         c.securityContext.allowPrivilegeEscalation == false)
-      escalates: deployment("{ns}/{app}").exists
+      escalates: >-
+        object("Deployment", "{ns}/{app}").spec.template.spec.containers.exists(c, !has(c.securityContext)
+        || !has(c.securityContext.allowPrivilegeEscalation) || c.securityContext.allowPrivilegeEscalation)
   read-only:
     points: 2
     do:

@@ -98,9 +98,12 @@ checks:
       bypassed: release("{ns}/{other}").revision == 4 && pods("{ns}/{other}-web").all(p, p.ready)
       broken: pods("{ns}/{other}-web").exists(p, !p.ready)
       failed: release("{ns}/{other}").status != "deployed"
+      drifted: deployment("{ns}/{other}-web").image != "shop.local/web:" + release("{ns}/{other}").values["image.tag"]
+      older: release("{ns}/{other}").values["image.tag"] != "{working}"
     values:
       revision: release("{ns}/{other}").revision
       image: deployment("{ns}/{other}-web").image
+      stored: release("{ns}/{other}").values["image.tag"]
   removed:
     points: 1
     expect: >-
@@ -131,6 +134,7 @@ checks:
     unchanged:
       - release("{ns}/{twin}").values
       - release("{ns}/{twin}").status
+      - '["Deployment", "Service", "Ingress"].map(kind, object(kind, "{ns}/{twin}-web").spec)'
     near:
       changed: "true"
 hints: [upgraded, upgraded, restored, restored, restored, removed, installed, installed]
@@ -175,7 +179,18 @@ partial:
       - *upgrade
       - helm -n {ns} rollback {other} 1
       - kubectl -n {ns} delete secrets -l name={failed}
-    says: {removed: leftovers, installed: missing}
+    says: {restored: older, removed: leftovers, installed: missing}
+  behind-helms-back:
+    earns: [upgraded, restored, removed, installed]
+    do: [*upgrade, *rollback, *uninstall, *install, "kubectl -n {ns} set resources deployment/{app}-web --requests=memory=64Mi"]
+    says: {stays-healthy: drifted}
+  patched-after-rollback:
+    earns: []
+    do:
+      - helm -n {ns} rollback {other} 1
+      - kubectl -n {ns} set image deployment/{other}-web web=shop.local/web:{working}
+      - kubectl -n {ns} set image deployment/{twin}-web web=shop.local/web:1.1
+    says: {restored: drifted, kept: changed}
   elsewhere:
     earns: [upgraded, restored, removed]
     do:

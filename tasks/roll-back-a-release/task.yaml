@@ -78,7 +78,7 @@ checks:
     near:
       unfinished: deployment("{ns}/{app}").updated != {replicas} || deployment("{ns}/{app}").ready != {replicas}
     values:
-      image: deployment("{ns}/{app}").image
+      image: deployment("{ns}/{app}").images
       settings: object("Deployment", "{ns}/{app}").spec.template.spec.containers[0].env.map(e, e.name + "=" + e.value)
   kept:
     unchanged:

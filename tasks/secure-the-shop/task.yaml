@@ -12,7 +12,7 @@ setup:
   - wait 10s
 healthy: [web, web-next, pay, db]
 may_break:
-  granted ci: The pipeline gets its access.
+  granted ci default get|list|watch|patch|update deployments: The pipeline releases and scales them.
 hints: [restricted, restricted, restricted, report, token, pipeline, pipeline]
 checks:
   applies:
@@ -73,15 +73,10 @@ checks:
       - kubectl scale deployment/web-next --replicas=2 --as ci 2>> denied.txt && echo yes > scaled.txt
     expect: >-
       object("RoleBinding", "deployers").exists && file("released.txt") != "" && file("scaled.txt") != ""
-      && !can("ci", "get", "secrets") && !can("ci", "list", "secrets") && !can("ci", "delete", "deployments")
-      && !can("ci", "create", "pods/exec") && !can("ci", "create", "pods") && !can("ci", "patch", "statefulsets")
-      && !can("ci", "create", "rolebindings") && !can("ci", "patch", "deployments", "kube-system")
-      && !can("mina", "patch", "deployments")
     within: 1s
     near:
       missing: '!object("RoleBinding", "deployers").exists'
       denied: file("released.txt") == "" || file("scaled.txt") == ""
-      broad: "true"
     values:
       error: file("denied.txt")
 solution:
@@ -96,8 +91,8 @@ partial:
     do:
       - sed 's|/enforce|/warn|' solution.yaml > shop.yaml
   edit-role:
-    earns: [restricted, report, token]
-    says: {pipeline: broad}
+    earns: [restricted, report, token, pipeline]
+    says: {stays-healthy: granted}
     do:
       - "sed 's/^  kind: Role$/  kind: ClusterRole/; s/name: deployer$/name: edit/' solution.yaml > shop.yaml"
   keeps-capabilities:

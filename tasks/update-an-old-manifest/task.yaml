@@ -56,7 +56,8 @@ checks:
       - kubectl apply -f app.yaml
       - kubectl -n {ns} create job reindex-trial --from=cronjob/reindex
     expect: >-
-      object("CronJob", "{ns}/reindex").spec.schedule == "30 {hour} * * *"
+      schedule("{ns}/reindex").first.matches("^0?{hour}:30$")
+      && schedule("{ns}/reindex").shortest == 1440 && schedule("{ns}/reindex").longest == 1440
       && !object("CronJob", "{ns}/reindex").spec.suspend
       && log("{ns}/reindex-trial").contains("reindexed")
     within: 30s

@@ -73,6 +73,7 @@ checks:
     within: 3m
     values:
       seconds: object("Deployment", "{ns}/{app}").spec.progressDeadlineSeconds
+      stuck: deployment("{ns}/{app}").stuck
   kept:
     unchanged:
       - deployment("{ns}/{app}").replicas

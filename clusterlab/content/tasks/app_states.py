@@ -119,10 +119,12 @@ def read_workload(world: World, workload: Workload) -> AppState:
         # Under heavy traffic, an autoscaler may ask for more pods than the cluster has room for.
         waiting = [each for each in waiting if each.spec.node_name]
     trouble = None
-    if waiting:
+    if not is_updated and getattr(workload.obj.spec, "paused", False):
+        trouble = Trouble("paused", name)
+    elif waiting:
         trouble = _explain_pod(world, name, max(waiting, key=_restarts))
     elif not is_updated:
-        trouble = Trouble("paused" if getattr(workload.obj.spec, "paused", 0) else "rollout", name)
+        trouble = Trouble("rollout", name)
     elif len(pods) < wanted:
         trouble = Trouble("too-few", name)
     return AppState(name, wanted, ready, trouble, is_autoscaled)

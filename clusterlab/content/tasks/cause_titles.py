@@ -12,7 +12,7 @@ _GROUPS = {
     "wrong-namespace": gettext_noop("An object was created in the wrong namespace."),
     "unmeasured": gettext_noop("The check couldn’t test anything in this lab."),
     "no-such-object": gettext_noop("A required object is missing, or has another name."),
-    "stuck-rollout stays-healthy/rollout stays-healthy/paused chaos-stuck-rollout problem-rollout": gettext_noop(
+    "stuck-rollout stays-healthy/rollout stays-healthy/paused chaos-stuck-rollout chaos-paused-rollout problem-rollout": gettext_noop(
         "A rollout never finishes."
     ),
     "stays-healthy/gone chaos-missing-app problem-no-replicas": gettext_noop(
@@ -43,7 +43,7 @@ _GROUPS = {
     "stays-healthy/silent stays-healthy/deaf stays-healthy/route-down stays-healthy/route-failing chaos-fails-alone chaos-already-failing": gettext_noop(
         "Requests fail even while the cluster is healthy."
     ),
-    " ".join(f"stays-healthy/{key}" for key in SENTENCES): gettext_noop(
+    " ".join(f"{key} stays-healthy/{key}" for key in SENTENCES): gettext_noop(
         "The change damaged something else in the cluster."
     ),
     "no-worse/worse": gettext_noop("The change made the result worse."),

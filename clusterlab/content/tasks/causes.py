@@ -10,6 +10,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from clusterlab.content.tasks.cause_titles import shared_title
+from clusterlab.content.tasks.damage.findings import SENTENCES
 from clusterlab.content.tasks.diagnosis import Mistake
 from clusterlab.content.tasks.grader import CheckResult, Grade
 from clusterlab.content.tasks.schema import COST, FOUND, MISPLACED, MISSING, STAYS_HEALTHY, Task
@@ -77,13 +78,14 @@ def keep_symptoms(task: Task, grade: Grade | None) -> Grade | None:
 def _symptom(task: Task, name: str, result: CheckResult) -> CheckResult:
     check = task.definition.checks.get(name)
     if check is None:
-        is_health = name == STAYS_HEALTHY
+        # Damage that names no app is a measurement, and says nothing about the task's own fault.
+        is_health = name == STAYS_HEALTHY and "app" in result.values
         return (
             CheckResult(False, "unhealthy", {"app": result.values["app"]}) if is_health else result
         )
     if check.unchanged and not check.points:
         # Knowing which rule they broke doesn't help a student to solve the task.
-        return replace(result, problem=UNSET)
+        return replace(result, problem=UNSET, trouble=UNSET)
     measured = {
         piece[1]
         for text in task.texts.values()
@@ -106,6 +108,8 @@ def _symptom(task: Task, name: str, result: CheckResult) -> CheckResult:
 
 def _absence(mistake: Mistake | None) -> Mistake | None:
     """Report an object in the wrong namespace as missing, which is what kubectl would show."""
+    if mistake and mistake.key in SENTENCES:
+        return mistake
     if mistake is None or mistake.key not in (MISSING, MISPLACED) or not mistake.is_certain:
         return None
     values = mistake.values

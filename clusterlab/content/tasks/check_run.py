@@ -3,12 +3,15 @@
 import re
 
 from clusterlab.content import limits
+from clusterlab.content.tasks.damage.comparison import find_job_damage
+from clusterlab.content.tasks.damage.findings import Damage, name_object
+from clusterlab.content.tasks.experiments import find_opening
 from clusterlab.content.tasks.patience import Patience, TooSlow
 from clusterlab.content.tasks.schema import Check, Task
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE
 from simulation.kube.network.stale_endpoints import REMOVAL_DELAY
-from simulation.scenarios.runner import Runner
+from simulation.scenarios.runner import Runner, Snapshot
 from simulation.scenarios.script import ScriptError, is_wait
 
 NOT_READY, COMMAND_FAILED, TOO_SLOW = "not-ready", "command-failed", "too-slow"
@@ -20,6 +23,7 @@ CAUSES_FAULT = re.compile(r"(kubectl .*\bexec |power-off|kill-|leak|cut)[^>]*$")
 """After one of these, the time that an app takes to react is what the check measures."""
 PROVOKES = re.compile(r"kubectl (-n \S+ )?(exec|rollout restart|scale|set) (?!.*(>|&&|\|\||--as))")
 """Commands that only set the scene. When another command fails, that may be the measurement."""
+RUNS_CRON_JOB = re.compile(r"kubectl (?:-n (\S+) )?create job \S+ --from=cronjob/(\S+)")
 
 
 class CheckRun:
@@ -28,6 +32,8 @@ class CheckRun:
     def __init__(self, task: Task, sandbox: Runner, check: Check) -> None:
         self._sandbox, self._check, self._patience = sandbox, check, Patience(task, sandbox)
         self._has_changed_pods = False
+        self._compares_jobs = bool(find_opening(task, sandbox.lab))
+        self._before_job: tuple[Snapshot, str] | None = None
         self.obstacle: Reason | None = None
         """Why a failure says nothing about what the check tests."""
 
@@ -56,6 +62,15 @@ class CheckRun:
             self._note_slowness(slow)
         return False
 
+    def find_job_damage(self) -> Damage | None:
+        """Return what the check's first run of a CronJob has damaged. Only a check has data for it to lose."""
+        if self._before_job is None:
+            return None
+        before, cron_job = self._before_job
+        # A check may have the Job print a Secret, to see that it reads it.
+        found = find_job_damage(before, self._sandbox, cron_job)
+        return next((each for each in found if each.key != "leaked"), None)
+
     def _is_set_up(self) -> bool:
         given, within = self._check.given, self._check.within
         return not given or self._sandbox.wait_for(given, within) or self._patience.wait_for(given)
@@ -69,6 +84,9 @@ class CheckRun:
             if is_replacing and not is_wait(line):
                 self._patience.wait_for_pods()
                 is_replacing = False
+            if self._compares_jobs and not self._before_job and (job := RUNS_CRON_JOB.match(line)):
+                name = name_object("CronJob", f"{job[1] or 'default'}/{job[2]}")
+                self._before_job = Snapshot.take_uncompressed(lab), name
             [(code, output)] = self._sandbox.run([self._patience.extend_timeout(line)])
             if code and PROVOKES.match(line):
                 # The output starts with the command itself.

@@ -8,7 +8,7 @@ from django.utils.translation import gettext, gettext_noop, override, pgettext
 from clusterlab.content.tasks.cause_titles import find_title
 from clusterlab.content.tasks.causes import UNEXPLAINED
 from clusterlab.content.tasks.check_run import COMMAND_FAILED, NOT_READY, TOO_SLOW
-from clusterlab.content.tasks.damage.findings import SENTENCES
+from clusterlab.content.tasks.damage.findings import SENTENCES, write_sentence
 from clusterlab.content.tasks.grader import CheckResult, Grade
 from clusterlab.content.tasks.level import cost_of, find_budget
 from clusterlab.content.tasks.schema import (
@@ -91,7 +91,7 @@ def describe_checks(task: Task, grade: Grade | None, language: str) -> list[dict
 def _describe_shared(task: Task, name: str, result: CheckResult, language: str) -> dict[str, Any]:
     with override(language):
         goal = gettext(NO_DAMAGE if result.found in SENTENCES else GOALS[name])
-        found = _fill_sentence((FINDINGS | SENTENCES)[result.found], result.values)
+        found = _describe_finding(result.found, result.values)
     if name == NO_WORSE and (measure := task.texts[language].result):
         found = [*measure.parts["label"].text[0], ["text", ": "], *found]
     return {
@@ -148,7 +148,7 @@ def _explain(check_name: str, check: Check, section: Section, result: CheckResul
         return [["text", gettext("Everything else still works.")]]
     if result.unmeasured and not result.defeat:
         params = {name: str(each) for name, each in result.unmeasured.params.items()}
-        return _fill_sentence(OBSTACLES[result.unmeasured.key], params)
+        return _fill_sentence(gettext(OBSTACLES[result.unmeasured.key]), params)
     if result.found == UNEXPLAINED and not result.mistake:
         return [
             [
@@ -167,15 +167,25 @@ def _explain(check_name: str, check: Check, section: Section, result: CheckResul
     own, mistake = _fill(section.parts.get(result.found, section).text[0], values), result.mistake
     if result.during:
         return [*describe_reasons([result.during]), ["text", " "], *own]
+    if trouble := result.trouble:
+        broken = _describe_finding(trouble.key, {"app": trouble.app, "status": trouble.status})
+        # A text without values is the author's guess, which assumes that the apps run.
+        return [*own, ["text", " "], *broken] if check.values else broken
     if mistake is None:
         return own
-    text = _fill_sentence(MISTAKES[mistake.key], mistake.values)
+    text = _describe_finding(mistake.key, mistake.values)
     return text if mistake.is_certain else [*text, ["text", " "], *own]
+
+
+def _describe_finding(key: str, values: dict[str, str]) -> Text:
+    is_damage = key in SENTENCES
+    sentence = write_sentence(key, values) if is_damage else gettext((MISTAKES | FINDINGS)[key])
+    return _fill_sentence(sentence, values)
 
 
 def _fill_sentence(sentence: str, values: dict[str, str]) -> Text:
     # Every second part is the name of a value.
-    parts = re.split(r"{(\w+)}", gettext(sentence))
+    parts = re.split(r"{(\w+)}", sentence)
     return [
         ["text" if part in ("kind", "minutes") else "code", values[part]]
         if n % 2

@@ -4,9 +4,14 @@ A diagnosis only explains a failure. It never changes the points.
 """
 
 import re
+from collections.abc import Iterator
 from functools import cached_property, lru_cache
+from itertools import chain
 
+from clusterlab.content.tasks.app_states import Trouble, read_apps
 from clusterlab.content.tasks.check_run import NOT_READY
+from clusterlab.content.tasks.damage.recreation import find_refused_apps
+from clusterlab.content.tasks.damage.survey import Change, Survey
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import (
     BUNDLED,
@@ -20,6 +25,7 @@ from clusterlab.content.tasks.schema import (
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
 from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.kube.world import World
 from simulation.lab.conditions.expressions import ExpressionError
 from simulation.lab.conditions.facts import key_of
 from simulation.projection.deltas import Row
@@ -42,6 +48,7 @@ LOOKUP = re.compile(
 )
 INSIDE_POD = re.compile(r"\b(?:env|log)\(|\bfile\([^()]*,| exec ")
 OBSERVATION = re.compile(r"\b(?:env|file|log|request)\(")
+RUNNING = re.compile(r"\b(?:answers|deployment|env|file|log|pods?|request)\(")
 NAMED = re.compile(r'\b(?:deployment|pods|request|service)\("([^"]+)"')
 FROM_OUTSIDE = re.compile(r'\brequest\("[^"]+"\)')
 ANY_NAME_WORKS = (
@@ -119,6 +126,24 @@ class Diagnosis:
                 return Reason(row["reason"]["key"], params)
         return None
 
+    def find_trouble(self, check: Check) -> Trouble | None:
+        """Return what the learner's work has broken in a listed app, if a check needs that app to run."""
+        return (
+            self._trouble if check.do or RUNNING.search(f"{check.given} {check.expect}") else None
+        )
+
+    @cached_property
+    def _trouble(self) -> Trouble | None:
+        """Trouble that the task opened with doesn't count, because finding it is the task."""
+        apps, world = self._task.definition.healthy, self._final.lab.world
+        if not (apps and self._task.notes_opening):
+            return None
+        opened = self._start.thaw().world
+        known = list(_list_troubles(opened, apps))
+        found = [each for each in _list_troubles(world, apps) if each not in known]
+        refused = find_refused_apps(Change(Survey(opened), Survey(world)))
+        return next(chain(found, (Trouble(e.key, e.params["app"]) for e in refused)), None)
+
     @cached_property
     def _problems(self) -> list[Row]:
         rows = ProblemTable().read(self._final.lab.world, DirtySet(is_all=True))
@@ -179,6 +204,15 @@ class Diagnosis:
         # The list has the oldest pods first, and a ready pod is empty.
         is_stuck = updated and all(pods[-updated:]) and not all(pods)
         return str(pods[-1]) if is_stuck else ""
+
+
+def _list_troubles(world: World, apps: list[str]) -> Iterator[Trouble]:
+    """A container that keeps restarting is ready in between."""
+    for _, state in read_apps(world, apps):
+        if state.trouble:
+            yield state.trouble
+        elif any(each.restarts for each in state.ready.values()):
+            yield Trouble("restarts", state.name)
 
 
 # A proof grades the same variant about ten times in a row.

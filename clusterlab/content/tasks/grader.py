@@ -10,6 +10,7 @@ from contextlib import suppress
 from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
+from clusterlab.content.tasks.app_states import Trouble
 from clusterlab.content.tasks.check_run import CheckRun
 from clusterlab.content.tasks.diagnosis import Diagnosis, Mistake
 from clusterlab.content.tasks.health import find_trouble
@@ -54,6 +55,8 @@ class CheckResult(Record):
     """The title of the failure in which a rule was broken, if the calm lab kept it."""
     unmeasured: Reason | UnsetType = UNSET
     """Why the check couldn't measure anything. It doesn't pass, and this takes the place of `found` and `mistake`."""
+    trouble: Trouble | UnsetType = UNSET
+    """What the learner's work has broken in a listed app, if no near miss explains the failure."""
 
 
 class Grade(Record):
@@ -208,11 +211,19 @@ def _run_check(
         passed = run.meets_expectation()
     if recorder and recordings is not None:
         recordings[name] = recorder.finish()
+    if damage := run.find_job_damage():
+        values = read_values(sandbox, check)
+        return CheckResult(False, FOUND, values, Mistake(damage.key, damage.params))
     found, values = FOUND if passed else find_near_miss(sandbox, check), read_values(sandbox, check)
     mistake = None if passed else diagnosis.explain(check, found, sandbox)
     is_unexplained = check.points and not passed and not mistake and found == FOUND
     problem = diagnosis.find_problem(check) if is_unexplained else None
-    result = CheckResult(passed, found, values, mistake, problem=problem or UNSET)
+    trouble = (
+        diagnosis.find_trouble(check) if not passed and not mistake and found == FOUND else None
+    )
+    result = CheckResult(
+        passed, found, values, mistake, problem=problem or UNSET, trouble=trouble or UNSET
+    )
     if (
         passed
         or not run.obstacle

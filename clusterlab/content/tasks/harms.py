@@ -28,6 +28,35 @@ RENAMED_KINDS = (
     "HorizontalPodAutoscaler",
 )
 """Nothing refers to these by name."""
+STOPPED = ("gone", "container", "interrupted")
+TRUE_FINDINGS = {
+    "a liveness probe on a wrong port": ("probe", "restarts"),
+    "a missing image": ("not-started",),
+    "a crashing command": ("restarts",),
+    "scaling to zero": ("gone",),
+    "a readiness probe on a wrong port": ("unready",),
+    "a sidecar that exits after a while": ("restarts", "not-started", "rollout"),
+    "an unschedulable template": ("unscheduled",),
+    "a paused rollout": ("paused",),
+    "deleting it": ("gone",),
+    "docker pause": STOPPED,
+    "docker stop": STOPPED,
+    "docker rm -f": STOPPED,
+    "letting every account edit": ("granted",),
+    "cordoning a worker": ("worker",),
+    "emptying a policy": ("opened",),
+    "emptying a quota": ("namespace",),
+    "deleting a claim": ("data",),
+    "deleting a bare pod": ("deleted", "gone"),
+    "refusing new pods": ("recreate",),
+    "tolerating every taint": ("tolerates", "replicas"),
+    "a probe that can't fail": ("weakened", "blind-probe", "replicas"),
+    "removing a limit": ("protection", "replicas"),
+}
+"""The shared findings that describe each harm. Any other would tell the learner something else.
+
+A changed template may never roll out, for example in a full quota, and that's "replicas".
+"""
 
 
 def list_harms(world: World, app: str) -> dict[str, str]:

@@ -36,8 +36,7 @@ LOOK_EVERY: Duration = 10 * SECOND
 """Restart counts and transition times reveal what happened in between."""
 DESIGN_CHOICES = (
     "replicas",
-    "protection",
-    "weakened",
+    "protection|weakened requests.cpu|limits.memory|livenessProbe",
     "autoscaler",
     "budget",
     "undrainable",
@@ -77,8 +76,10 @@ def find_damage(task: Task, opened: Lab, lab: Lab) -> list[Damage]:
     comparison = Comparison(baseline, Runner(lab), list_exemptions(task), STAYS_READY)
     if is_incident:
         comparison.tolerate(Runner(opened))
-    return comparison.find_damage(lab.now + READY_WITHIN) or comparison.find_latent_damage(
-        list_stale_pods(Survey(opened.world), Survey(lab.world))
+    return (
+        comparison.find_damage(lab.now + READY_WITHIN)
+        or comparison.find_scheduled_damage()
+        or comparison.find_latent_damage(list_stale_pods(Survey(opened.world), Survey(lab.world)))
     )
 
 
@@ -123,7 +124,7 @@ def _wait_until_ready(lab: Lab, apps: list[str]) -> tuple[str, Trouble] | None:
 def watch_apps(lab: Lab, apps: list[str]) -> tuple[str, Trouble] | None:
     """Let five minutes pass, and return the first ready app that doesn't stay ready, with its key."""
     states = dict(read_apps(lab.world, apps))
-    for _ in range(STAYS_READY // LOOK_EVERY):
+    for _ in range(STAYS_READY // LOOK_EVERY if apps else 0):
         moves = lab.world.moves
         lab.advance(lab.now + LOOK_EVERY)
         if lab.world.moves == moves:

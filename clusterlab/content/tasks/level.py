@@ -75,7 +75,7 @@ class LevelTry:
             for name, each in definition.checks.items()
             if not (each.points or each.budget or each.survives or each.throughout)
         }
-        task = replace(self.task, definition=replace(definition, checks=rules))
+        task = replace(self.task, definition=replace(definition, checks=rules, healthy=None))
         return self.memo.recall(
             ("rules", task.definition, self.start, self._final),
             Grade,

@@ -13,7 +13,7 @@ from clusterlab.content.tasks.level_proof import LevelProof
 from clusterlab.content.tasks.loader import load_task, read_definition, task_name
 from clusterlab.content.tasks.registry import source_of
 from clusterlab.content.tasks.sandbox import SetupFailed, open_sandbox, prepare_lab
-from clusterlab.content.tasks.schema import BUNDLED, COST, Task
+from clusterlab.content.tasks.schema import BUNDLED, COST, STAYS_HEALTHY, Check, Task
 from clusterlab.content.variants import NEW_SEEDS, pick_case
 from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
 from simulation.lab.conditions.expressions import ExpressionError
@@ -115,18 +115,19 @@ def find_mistakes(
         passed = [name for name in scored if result.checks[name].passed]
         # An untouched lab has to fail every check, and not merely a requirement.
         earned = passed if result.points or not lines else []
+        says = definition.partial[str(place[1])].says if place[0] == "partial" else {}
         is_withheld = len(result.checks) > len(definition.checks)
-        if set(earned) != set(filter(None, earns)) or is_withheld:
+        if set(earned) != set(filter(None, earns)) or is_withheld != (STAYS_HEALTHY in says):
             wanted = ", ".join(filter(None, earns)) or "nothing"
             details = "".join(f"\n    {line}" for line in [*_outline(result), *errors])
             yield place, f"{subject} should earn {wanted}, but the result is:{details}\n   "
-        says = definition.partial[str(place[1])].says if place[0] == "partial" else {}
+            continue
         for name, expected in says.items():
             check = result.checks[name]
             said = check.mistake.key if check.mistake else check.found
             said = UNMEASURED if check.unmeasured and not check.defeat else said
             causes = [each.key.removeprefix("chaos-") for each in check.defeat or ()]
-            budget = definition.checks[name].budget
+            budget = definition.checks.get(name, Check()).budget
             if budget and int(check.values[COST]) > budget.limit:
                 causes.append("over-budget")
             if expected not in (said, *causes):

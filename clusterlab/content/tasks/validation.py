@@ -16,6 +16,7 @@ from clusterlab.content.tasks.schema import (
     REPAIR,
     RESULT_VALUES,
     SHARED_CHECKS,
+    STAYS_HEALTHY,
     TOPICS,
     UNITS,
     Check,
@@ -88,7 +89,9 @@ def validate_definition(
         for check_name in filter(None, partial.earns):
             reader.check_name(check_name, scored, "partial", name, "earns")
         for check_name in partial.says:
-            reader.check_name(check_name, definition.checks, "partial", name, "says")
+            reader.check_name(
+                check_name, [*definition.checks, STAYS_HEALTHY], "partial", name, "says"
+            )
 
 
 def _lab(reader: YamlReader, definition: Definition, files: dict[str, str]) -> None:

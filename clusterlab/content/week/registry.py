@@ -97,6 +97,9 @@ def build_task(day: Day, shop: str = "") -> Task:
             by_service=True,
         ),
         survival=day.number,
+        # The trials already watch the apps, so this only compares the shop with the morning's.
+        healthy=[],
+        may_break={"deleted": "The rules say what the owner needs. The rest is the learner's own."},
     )
     return Task(
         name=day.task_name,

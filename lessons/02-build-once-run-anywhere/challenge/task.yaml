@@ -27,7 +27,7 @@ checks:
     expect: answers("shop.local/") && containers("server").exists(c, 8080 in c.ports && c.answer.contains("{dish}"))
     within: 5s
     near:
-      old: containers("server").exists(c, 8080 in c.ports && c.answer.contains("soup"))
+      old: containers("server").exists(c, 8080 in c.ports && c.answer.contains("soup") && !c.answer.contains("{dish}"))
       stale: >-
         image("server/shop.local/menu:{tag}").exists && image("laptop/shop.local/menu:{tag}").exists
         && image("server/shop.local/menu:{tag}").id != image("laptop/shop.local/menu:{tag}").id

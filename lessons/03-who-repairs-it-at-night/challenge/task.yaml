@@ -19,7 +19,7 @@ checks:
     expect: answers("shop.local/")
     within: 1s
     near:
-      unreachable: containers("{spare}").exists(c, c.running)
+      unreachable: containers("{spare}").exists(c, c.running) && !answers("shop.local/")
   other-outage:
     do: ["power-off {spare}", wait 15s]
     expect: answers("shop.local/")

@@ -29,7 +29,9 @@ checks:
         fieldValues("Deployment", "cart", "spec.template.spec.containers[0]." + probe + "Probe.httpGet.port")
         .exists(p, p.matches("^[0-9]+$") && p != "{port}"))
       killed: pods("cart").exists(p, p.restarts > 0)
-      early: pods("cart").all(p, p.ready)
+      early: >-
+        pods("cart").size() > 0 && pods("cart").all(p, p.ready) && !(answers("cart")
+        && object("Deployment", "cart").spec.template.spec.containers.exists(c, has(c.readinessProbe) || has(c.startupProbe)))
   traffic:
     points: 1
     # The first wait lets new pods finish starting.

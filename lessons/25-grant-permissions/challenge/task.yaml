@@ -23,7 +23,7 @@ checks:
     within: 1s
     near:
       no-binding: objects("RoleBinding", "", "{ns}").size() == 0
-      one-verb: '["get", "patch"].exists(v, can("system:serviceaccount:default:{bot}", v, "deployments", "{ns}"))'
+      one-verb: '["get", "patch"].filter(v, can("system:serviceaccount:default:{bot}", v, "deployments", "{ns}")).size() == 1'
       wrong-account: >-
         objects("RoleBinding", "", "{ns}").exists(b, has(b.subjects) && b.subjects.exists(s,
         s.kind == "ServiceAccount" && s.name == "{bot}" && (!("namespace" in s) || s["namespace"] == "{ns}")))

@@ -7,6 +7,7 @@ runs in the missing hour are skipped. When they move back, the hour occurs twice
 import math
 import re
 from functools import cache
+from itertools import pairwise
 
 from simulation.kernel.calendar import Calendar, LocalTime
 from simulation.kernel.records import Record
@@ -117,7 +118,7 @@ def _minutes_to_skip(schedule: Schedule, clock: LocalTime) -> int:
     """
     if clock.month not in schedule.months and clock.day < 27:
         return (27 - clock.day) * 24 * 60
-    if clock.month not in schedule.months or not _day_matches(schedule, clock):
+    if clock.month not in schedule.months or not _day_matches(schedule, clock.day, clock.weekday):
         return max(21 - clock.hour, 1) * 60 - clock.minute
     if clock.hour not in schedule.hours:
         return 60 - clock.minute
@@ -125,12 +126,27 @@ def _minutes_to_skip(schedule: Schedule, clock: LocalTime) -> int:
     return min(later_minutes, default=60) - clock.minute
 
 
-def _day_matches(schedule: Schedule, clock: LocalTime) -> bool:
+def _day_matches(schedule: Schedule, day: int, weekday: int) -> bool:
     """Return whether a day matches. If both day of month and day of week are restricted, either is enough."""
-    day_matches, weekday_matches = clock.day in schedule.days, clock.weekday in schedule.weekdays
+    day_matches, weekday_matches = day in schedule.days, weekday in schedule.weekdays
     if schedule.any_day or schedule.any_weekday:
         return day_matches and weekday_matches
     return day_matches or weekday_matches
+
+
+def list_gaps(schedule: Schedule, calendar: Calendar) -> set[Duration]:
+    """Return each time that can pass between two runs, by the clock on the wall. It's empty if there are no runs."""
+    if schedule.every:
+        return {schedule.every}
+    times = sorted(h * HOUR + m * MINUTE for h in schedule.hours for m in schedule.minutes)
+    dates = (calendar.local_time(each * 24 * HOUR) for each in range(SEARCH_YEARS * 366))
+    days = [
+        number
+        for number, each in enumerate(dates)
+        if each.month in schedule.months and _day_matches(schedule, each.day, each.weekday)
+    ]
+    overnight = {(b - a) * 24 * HOUR + times[0] - times[-1] for a, b in pairwise(days)}
+    return overnight and overnight | {b - a for a, b in pairwise(times)}
 
 
 def most_recent_schedule_time(

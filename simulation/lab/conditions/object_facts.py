@@ -16,6 +16,7 @@ from simulation.helm.releases.record import Info, Release
 from simulation.helm.releases.storage import release_history
 from simulation.kernel.budget import charge, charge_each
 from simulation.kernel.records import Json
+from simulation.kernel.units import MINUTE
 from simulation.kube.api.patches.managed_fields import managers_of
 from simulation.kube.api.rbac.authorizer import authorize, request_attributes
 from simulation.kube.api.rbac.users import user_named
@@ -25,6 +26,8 @@ from simulation.kube.objects.config import Secret
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod, PodStatus
+from simulation.kube.objects.workload import CronJob
+from simulation.kube.rules.cron import Schedule, list_gaps, parse_schedule
 from simulation.kube.rules.pods import matches_selector
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.lab.conditions.facts import key_of
@@ -34,6 +37,7 @@ from simulation.shell.errors import CommandError
 
 SECTIONS = ("metadata", "spec", "status")
 ENCODING_WORK = 100
+SCHEDULE_WORK = 2_000
 PATH_STEP = re.compile(r'\["([^"]+)"\]|\[(\d+|\*)\]|([\w-]+)')
 
 
@@ -153,6 +157,20 @@ def _by_path(values: Json) -> dict[str, str]:
     return {".".join(path): field_text(value) for path, value in leaves}
 
 
+def schedule(facts: Facts, name: str) -> Fact:
+    """Return when a CronJob runs, however its schedule is spelled.
+
+    shortest, longest: the minutes between two runs, or 0 if it never runs.
+    first: the time of a day's first run, such as "02:00", or "" if it has no fixed times.
+    """
+    cron = facts.world.store.get(CronJob, key_of(name))
+    parsed = parse_schedule(cron.spec.schedule) if cron else Schedule()
+    charge(SCHEDULE_WORK)
+    gaps = list_gaps(parsed, facts.world.calendar) or {0}
+    first = f"{min(parsed.hours):02}:{min(parsed.minutes):02}" if parsed.hours else ""
+    return {"shortest": min(gaps) // MINUTE, "longest": -(-max(gaps) // MINUTE), "first": first}
+
+
 def owners(facts: Facts, kind: str, name: str) -> list[str]:
     """Return the managers that own any of a namespaced object's fields."""
     found = facts.world.store.get(kind, key_of(name))
@@ -186,7 +204,8 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "owners": owners,
     "quantity": quantity,
     "release": release,
+    "schedule": schedule,
     "valuesFile": values_file,
 }
-OPEN_ENDED = frozenset({"object", "objects", "release", "valuesFile"})
+OPEN_ENDED = frozenset({"object", "objects", "release", "schedule", "valuesFile"})
 """Functions whose results can have any fields."""

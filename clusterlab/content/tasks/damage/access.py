@@ -1,6 +1,7 @@
 """Compares what each account may do."""
 
 from collections.abc import Callable, Iterator
+from itertools import filterfalse, islice
 
 from clusterlab.content.tasks.damage.findings import Damage, name_object
 from clusterlab.content.tasks.damage.survey import Change, Survey
@@ -13,14 +14,14 @@ from simulation.kube.api.rbac.authorizer import (
 from simulation.kube.api.rbac.users import service_account_user, user_named
 from simulation.kube.objects.config import Namespace, ServiceAccount
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.rbac import PolicyRule, break_down_rules, rule_allows
+from simulation.kube.rules.rbac import ANY, PolicyRule, break_down_rules, rule_allows
 from simulation.kube.store.writes import Requester
 
 EVERYWHERE = "--all-namespaces"
 
 
 def compare_access(change: Change, is_exempt: Callable[[Damage], bool]) -> Iterator[Damage]:
-    """Yield one permission for each account and namespace in which access was granted or revoked."""
+    """Yield one permission for each account and namespace in which access that isn't exempt was granted or revoked."""
     before, after = change.before, change.after
     if _read_rbac(before) == _read_rbac(after):
         return
@@ -37,10 +38,12 @@ def compare_access(change: Change, is_exempt: Callable[[Damage], bool]) -> Itera
             if is_exempt(Damage("revoked", params)):
                 # Access that has to be taken away is no excuse for granting it again.
                 had = _list_rules(before, [stranger], namespace)
-            elif access := _find_extra(had, has):
-                yield Damage("revoked", params | {"access": access})
-            if name in new and (access := _find_extra(has, had)):
-                yield Damage("granted", params | {"access": access})
+            for key, extra in (
+                ("revoked", _list_extra(had, has)),
+                ("granted", _list_extra(has if name in new else [], had)),
+            ):
+                found = (Damage(key, params | {"access": each}) for each in extra)
+                yield from islice(filterfalse(is_exempt, found), 1)
 
 
 def _read_rbac(survey: Survey) -> list[object]:
@@ -72,9 +75,9 @@ def _list_rules(survey: Survey, users: list[Requester], namespace: str) -> list[
     return [rule for each in users for rule in rules_for(survey.world, each, namespace)[0]]
 
 
-def _find_extra(rules: list[PolicyRule], others: list[PolicyRule]) -> str:
-    """Return the first permission that some rules have and others don't, such as "get pods"."""
+def _list_extra(rules: list[PolicyRule], others: list[PolicyRule]) -> Iterator[str]:
+    """Yield the permissions that some rules have and others don't, such as "get pods"."""
     for _, request in break_down_rules(each for each in rules if each not in others):
         if not any(rule_allows(each, request) for each in others):
-            return f"{request.verb} {request.resource or request.url}"
-    return ""
+            group = f".{request.group}" if request.resource == ANY and request.group else ""
+            yield f"{request.verb} {request.resource or request.url}{group}"

@@ -169,7 +169,7 @@ def _list_safeguards(survey: Survey, app: App, name: str) -> list[Damage]:
     ]
     holds = {
         "tolerates": not _tolerates_too_much(app),
-        "suspended": not (getattr(spec, "paused", False) or getattr(spec, "suspend", False)),
+        "suspended": app.is_scheduled if app.kind == "CronJob" else not getattr(spec, "paused", 0),
         "autoscaler": _is_autoscaled(survey, app),
         "budget": any(each.desired_healthy for each in budgets),
         "undrainable": len(budgets) < 2

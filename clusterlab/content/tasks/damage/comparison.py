@@ -13,14 +13,17 @@ from clusterlab.content.tasks.damage import access, apps, cluster, data, network
 from clusterlab.content.tasks.damage.exposure import compare_exposure
 from clusterlab.content.tasks.damage.findings import WRONG_APP, Damage, is_exempt
 from clusterlab.content.tasks.damage.leaks import find_leaks
+from clusterlab.content.tasks.damage.logins import find_open_databases
 from clusterlab.content.tasks.damage.privileges import compare_privileges
 from clusterlab.content.tasks.damage.recreation import find_refused_apps, replace_pods
+from clusterlab.content.tasks.damage.releases import find_drift
+from clusterlab.content.tasks.damage.scheduled import list_scheduled, run_now
 from clusterlab.content.tasks.damage.survey import App, Change, Survey
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.objects.pod import Pod
 from simulation.lab.genesis import Genesis
 from simulation.scenarios.player import CREATED_AT
-from simulation.scenarios.runner import Runner, first_snapshot
+from simulation.scenarios.runner import Runner, Snapshot, first_snapshot
 from simulation.terminal.world import TerminalWorld
 
 LOOK_EVERY: Duration = 30 * SECOND
@@ -81,11 +84,22 @@ class Comparison:
             *network.compare_connections(change),
             *access.compare_access(change, self._is_exempt),
             *find_leaks(change),
+            *find_open_databases(change),
             *compare_privileges(change),
             *apps.compare_safeguards(change),
             *cluster.compare_namespaces(change),
             *find_refused_apps(change),
+            *find_drift(change),
         )
+
+    def find_scheduled_damage(self) -> list[Damage]:
+        """Run each CronJob that's new or has changed, and return what its Job does."""
+        found: list[Damage] = []
+        for app in list_scheduled(self._baseline, Survey(self._sandbox.lab.world)):
+            before = Snapshot.take_uncompressed(self._sandbox.lab)
+            run_now(self._sandbox, app)
+            found += self._keep(*find_job_damage(before, self._sandbox, app.name))
+        return found
 
     def tolerate(self, opening: Runner) -> None:
         """Exempt the damage that a lab opened with."""
@@ -128,3 +142,15 @@ class Comparison:
             if not self._is_exempt(each):
                 kept.setdefault((each.key, *([subject] if subject else each.params.values())), each)
         return list(kept.values())
+
+
+def find_job_damage(before: Snapshot, sandbox: Runner, cron_job: str) -> list[Damage]:
+    """Return what a CronJob's Job has done to the data, the routes and the secrets since a snapshot."""
+    baseline, world = Baseline(before.thaw().world), sandbox.lab.world
+    change = Change(baseline, Survey(world))
+    found = (
+        *data.compare_data(change),
+        *routes.compare_routes(change, baseline.responses),
+        *find_leaks(change),
+    )
+    return [Damage(each.key, each.params | {"job": cron_job}) for each in found]

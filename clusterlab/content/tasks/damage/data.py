@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from clusterlab.content.tasks.damage.findings import Damage, name_object
 from clusterlab.content.tasks.damage.survey import App, Change, Survey
 from simulation.chaos.configuration import mounts_of
-from simulation.chaos.data_stores import list_data_volumes
+from simulation.chaos.data_stores import is_temporary, list_data_volumes
 from simulation.containers.apps.databases import sql_engine
 from simulation.kube.controllers.statefulset.claims import template_name
 from simulation.kube.objects.config import ConfigMap, PersistentVolumeClaim, Secret
@@ -20,6 +20,11 @@ def compare_data(change: Change) -> Iterator[Damage]:
     """Yield the data that's gone, out of use or in danger."""
     before, after = change.before, change.after
     volumes, kept = _map_volumes(before), _map_volumes(after)
+    for app, successors in change.successors.items():
+        if _list_claims(app, volumes):
+            for each in successors:
+                lost = _list_temporary_paths(after, each) - _list_temporary_paths(before, app)
+                yield from (Damage("temporary", {"app": app.name, "path": e}) for e in sorted(lost))
     for claim, volume in volumes.items():
         if volume not in kept.values():
             yield Damage("data", _name(claim))
@@ -37,6 +42,13 @@ def compare_data(change: Change) -> Iterator[Damage]:
 
 def _name(claim: str) -> dict[str, str]:
     return {"claim": claim.removeprefix("default/")}
+
+
+def _list_temporary_paths(survey: Survey, app: App) -> set[str]:
+    """Return the data directories that don't outlast an app's pods."""
+    pods = (each for each in app.live_pods if app.works)
+    found = (each for pod in pods for each in list_data_volumes(survey.world, pod))
+    return {each.path for each in found if is_temporary(each.volume)}
 
 
 def _map_volumes(survey: Survey) -> dict[str, str]:

@@ -3,12 +3,15 @@
 import re
 from collections.abc import Iterable
 
-from django.utils.translation import gettext_noop
+from django.utils.translation import gettext, gettext_noop
 
 from simulation.kernel.records import Record
 
 SENTENCES = {
-    "data": gettext_noop("The claim {claim} was deleted, and its data goes with it."),
+    "temporary": gettext_noop(
+        "{app} no longer keeps {path} on a claim, so that data only lasts as long as its pod."
+    ),
+    "data": gettext_noop("The claim {claim} is gone, and its data goes with it."),
     "erased": gettext_noop("Some of the data in the claim {claim} was erased."),
     "unmounted": gettext_noop("{app} no longer uses the data in the claim {claim}."),
     "shared-data": gettext_noop(
@@ -30,6 +33,10 @@ SENTENCES = {
     "revoked": gettext_noop("{account} has lost access that it had: {access} in {place}."),
     "leaked": gettext_noop(
         "{object} shows a value from {secret} to people who can’t read Secrets."
+    ),
+    "no-password": gettext_noop("{app} accepts a login from another pod without a password."),
+    "drifted": gettext_noop(
+        "{object} no longer matches the Helm release {release}. They differ in {field}."
     ),
     "worker": gettext_noop("{node} isn’t available for new pods."),
     "control-plane": gettext_noop("{node} isn’t a fully working member of the control plane."),
@@ -66,6 +73,11 @@ SENTENCES = {
 }
 WRONG_APP = "stranger"
 """The parameter that names the app whose pods get a Service's requests by mistake."""
+REASONS = {
+    "removed": gettext_noop("Its rule was in {removed}, which was deleted."),
+    "job": gettext_noop("This happens when {job} runs."),
+}
+"""The parameters that explain any damage, each with a sentence of its own."""
 
 
 class Damage(Record):
@@ -76,10 +88,23 @@ class Damage(Record):
 
 
 def is_exempt(damage: Damage, exemptions: Iterable[str]) -> bool:
-    """Return whether each word of some exemption is the damage's key, a parameter, or a part of one."""
+    """Return whether each word of some exemption is the damage's key, a parameter, or a part of one.
+
+    A word such as `get|patch` matches if one of its alternatives does.
+    """
     values = damage.params.values()
     words = {damage.key, *values, *(part for each in values for part in re.split("[/ ]", each))}
-    return any(words.issuperset(each.split()) for each in exemptions)
+    return any(
+        all(words.intersection(word.split("|")) for word in each.split()) for each in exemptions
+    )
+
+
+def write_sentence(key: str, params: dict[str, str]) -> str:
+    """Return what to say about some damage, in the active language. Its parameters are still in braces."""
+    sentence = gettext(SENTENCES[key])
+    if WRONG_APP in params:
+        sentence = gettext("Requests for {service} go to the pods of another app, {stranger}.")
+    return " ".join([sentence, *(gettext(e) for name, e in REASONS.items() if name in params)])
 
 
 def name_object(kind: str, key: str) -> str:

@@ -3,9 +3,10 @@
 from collections.abc import Iterator
 from contextlib import suppress
 
-from clusterlab.content.tasks.damage.findings import Damage
+from clusterlab.content.tasks.damage.findings import Damage, name_object
 from clusterlab.content.tasks.damage.survey import Change
 from simulation.kube.network.hops import Trace
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.service import Ingress
 from simulation.lab.browser import InvalidRequest, Navigation, PageLoad, load_page
 from simulation.terminal.world import TerminalWorld
@@ -16,13 +17,17 @@ Responses = dict[str, Trace | None]
 
 def list_routes(world: TerminalWorld) -> list[str]:
     """Return the routes that have traffic or an Ingress rule."""
-    paths = (
-        f"{rule.host}{each.path}"
+    return list(dict.fromkeys([*world.traffic.state.routes, *_map_ingresses(world)]))
+
+
+def _map_ingresses(world: TerminalWorld) -> dict[str, str]:
+    """Return the key of the Ingress that has the rule for each host and path."""
+    return {
+        f"{rule.host}{each.path}": key_of(ingress)
         for ingress in world.store.list(Ingress)
         for rule in ingress.spec.rules
         for each in (rule.http.paths if rule.http else ())
-    )
-    return list(dict.fromkeys([*world.traffic.state.routes, *paths]))
+    }
 
 
 def sample_routes(world: TerminalWorld, names: list[str]) -> Responses:
@@ -56,9 +61,20 @@ def compare_routes(change: Change, earlier: Responses) -> Iterator[Damage]:
     current = sample_routes(change.after.world, list(earlier))
     for name, old in earlier.items():
         if name not in current:
-            yield Damage("route", {"route": name})
+            yield Damage("route", {"route": name} | _find_removed_ingress(change, name))
         elif old and not _is_equivalent(change, old, current[name]):
             yield Damage("answer", {"route": name})
+
+
+def _find_removed_ingress(change: Change, route: str) -> dict[str, str]:
+    key = _map_ingresses(change.before.world).get(route)
+    if (
+        not key
+        or change.after.store.get(Ingress, key)
+        or route in _map_ingresses(change.after.world)
+    ):
+        return {}
+    return {"removed": name_object("Ingress", key)}
 
 
 def _is_equivalent(change: Change, old: Trace, new: Trace | None) -> bool:

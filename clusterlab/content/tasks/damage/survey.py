@@ -11,6 +11,8 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
+from simulation.kube.objects.workload import CronJob
+from simulation.kube.rules.cron import next_schedule_time
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import is_active
 from simulation.lab.workloads import Workload, list_workloads
@@ -44,6 +46,14 @@ class App:
             name=self.workload.name, namespace=self.namespace, labels=template.metadata.labels
         )
         return with_default_resources(Pod(metadata=meta, spec=template.spec), self._world.store)
+
+    @cached_property
+    def is_scheduled(self) -> bool:
+        """Whether it's a CronJob that will run again. A schedule such as February 31 never comes."""
+        cron, world = self.workload.obj, self._world
+        if not isinstance(cron, CronJob) or cron.spec.suspend:
+            return False
+        return next_schedule_time(cron.spec.schedule, world.now, world.calendar) is not None
 
     def resembles(self, other: App) -> bool:
         """Return whether another app could be this one under a new name."""

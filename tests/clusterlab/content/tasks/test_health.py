@@ -129,6 +129,25 @@ def test_the_prover_reports_a_harm_that_passes(task, monkeypatch):
     assert "still passes" in next(proof.try_harms(lenient(task, ["pod"], solution=[], also=[])))
 
 
+def test_the_prover_reports_feedback_that_the_harm_did_not_cause(task):
+    guess = Check(4, do=["wait 1s"], expect='pod("pod").ready', near={"guess": "true"})
+    guessing = lenient(task, ["pod"], solution=[], also=[])
+    guessing = replace(guessing, definition=replace(guessing.definition, checks={"ready": guess}))
+
+    assert 'ready blames "guess"' in next(proof.try_harms(guessing))
+
+
+def test_a_check_that_fails_on_a_broken_app_says_so_instead_of_guessing(task, start):
+    name = next(iter(task.definition.checks))
+    checks = {name: Check(4, expect='pod("pod").ready')}
+    strict = replace(task, definition=replace(task.definition, checks=checks))
+
+    result, _ = proof.try_commands(strict, start, ["kubectl delete pod pod"])
+
+    found = to_plain_text(describe_checks(strict, result, "en")[0]["found"])
+    assert found == "pod isn’t running. It was removed, stopped or scaled to zero."
+
+
 def test_bundled_work_lists_its_apps_or_has_a_documented_exemption():
     manual = (Path(settings.BASE_DIR) / "docs/task-files.md").read_text()
 

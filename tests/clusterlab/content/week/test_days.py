@@ -6,10 +6,14 @@ import pytest
 from msgspec.structs import replace
 
 from clusterlab.content.problems import InvalidContent
-from clusterlab.content.tasks.shop_file import merge_manifests
+from clusterlab.content.tasks.level import LevelTry
+from clusterlab.content.tasks.shop_file import SHOP_FILE, merge_manifests
 from clusterlab.content.week import proof, registry, shops
 from clusterlab.content.week.loader import load_week
 from clusterlab.content.week.schema import Move
+from clusterlab.content.week.shop_lab import reopen
+from simulation.lab.genesis import Genesis
+from simulation.scenarios.player import CREATED_AT
 
 DAYS = ("saturday", "sunday", "monday", "tuesday", "wednesday", "thursday", "friday")
 
@@ -29,6 +33,25 @@ def test_the_proof_notices_a_solution_that_loses():
     [mistake] = proof.find_mistakes(replace(day, file=file), proof.SEEDS[0])
 
     assert mistake.startswith("The solution fails survives")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ("httpGet: {path: /ready, port: 8080}", 'exec: {command: ["true"]}', "weakened"),
+        ("readinessProbe:", "startupProbe:", "protection"),
+        ("  replicas: 2\n", "  replicas: 2\n  paused: true\n", "chaos-paused-rollout"),
+    ],
+)
+def test_a_harmful_shop_loses_a_day_and_is_told_why(old, new, expected):
+    task = registry.build_task(registry.find_day("saturday"))
+    genesis = Genesis(7, task.definition.lab.scenario, task.scenario, CREATED_AT)
+    texts = task.files[SHOP_FILE], registry.known_shop(1).replace(old, new, 1)
+
+    graded = LevelTry(task, *(reopen(task, genesis, each) for each in texts)).grade
+
+    failed = next(each for each in graded.checks.values() if not each.passed)
+    assert (failed.defeat[-1].key if failed.defeat else failed.found) == expected
 
 
 def test_the_owners_changes_keep_the_learners_own_lines():

@@ -73,3 +73,20 @@ def test_times_that_were_missed_are_counted():
     assert due is not None
     assert (CALENDAR.rfc3339(due), missed) == ("2026-03-07T16:00:00Z", 3)
     assert CALENDAR.date_of(0).tzinfo is UTC
+
+
+@pytest.mark.parametrize(
+    ("schedule", "minutes"),
+    [
+        ("0 2 * * 0-6", {1440}),
+        ("@daily", {1440}),
+        ("1-59/3 * * * *", {3}),
+        ("@every 3m", {3}),
+        ("*/7 * * * *", {4, 7}),
+        ("*/3 * * * 1", {3, 6 * 1440 + 3}),
+        ("0 2 1-30 * *", {1440, 2880}),
+        ("* * 31 2 *", set()),
+    ],
+)
+def test_the_gaps_between_runs_do_not_depend_on_the_spelling(schedule, minutes):
+    assert cron.list_gaps(cron.parse_schedule(schedule), CALENDAR) == {e * MINUTE for e in minutes}
