@@ -2,13 +2,15 @@
 
 from functools import lru_cache
 
-from django.utils.translation import gettext, override
+from django.utils.translation import override
+from msgspec.structs import replace
 
 from clusterlab.content import limits
 from clusterlab.content.alerts.schema import Case
-from clusterlab.content.tasks.damage.comparison import Comparison, read_scenario
-from clusterlab.content.tasks.damage.findings import SENTENCES, WRONG_APP, Damage
+from clusterlab.content.tasks.damage.comparison import Comparison, find_job_damage, read_scenario
+from clusterlab.content.tasks.damage.findings import WRONG_APP, Damage, write_sentence
 from clusterlab.content.tasks.damage.recreation import list_stale_pods, replace_pods
+from clusterlab.content.tasks.damage.scheduled import list_scheduled, run_now
 from clusterlab.content.tasks.damage.survey import Survey
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.variants import fill
@@ -18,7 +20,8 @@ from simulation.kube.limits import REQUEUE_BACKOFF_MAX
 from simulation.kube.objects.workload import ReplicaSet
 from simulation.kube.rules.pods import REPLICA_FAILURE
 from simulation.kube.world import World
-from simulation.scenarios.runner import Runner, Snapshot
+from simulation.scenarios.player import CREATED_AT
+from simulation.scenarios.runner import Runner, Snapshot, first_snapshot
 
 RECOVERS_WITHIN: Duration = 6 * MINUTE
 """It outlasts the longest back-off of a pod that was just fixed."""
@@ -52,7 +55,7 @@ def judge(case: Case, opening: Snapshot, final: Snapshot) -> Outcome:
     sandbox = open_sandbox(final, {})
     lab = sandbox.lab
     # The alert's own routes count for Restored.
-    exempt = [*case.routes, *case.may_break]
+    exempt = [*case.routes, *case.may_break, *_allow_stopping(opening)]
     baseline = read_scenario(opening.genesis)
     comparison = Comparison(baseline, sandbox, exempt, case.holds)
     sandbox.settle()
@@ -62,19 +65,20 @@ def judge(case: Case, opening: Snapshot, final: Snapshot) -> Outcome:
     damage = comparison.find_damage(deadline)
     is_restored = is_fixed = has_held and sandbox.value(case.restored) is True
     damage += [Damage(key) for key, holds in case.intact.items() if sandbox.value(holds) is False]
+    latent: list[Damage] = []
     if is_restored:
         stale = list_stale_pods(baseline, Survey(lab.world), _survey_opening(opening))
         latent = comparison.find_latent_damage(stale)
         damage += [each for each in latent if each not in damage]
         # An app that doesn't come back is damage, and says nothing about the cause.
-        is_fixed = bool(latent) or (
-            (not stale or sandbox.wait_for(case.restored, MINUTE)) and not _relapses(case, sandbox)
-        )
+        is_fixed = bool(latent) or not stale or sandbox.wait_for(case.restored, MINUTE)
     elif stale := list_stale_pods(_survey_opening(opening), Survey(lab.world)):
         is_fixed = not replace_pods(sandbox, stale) and sandbox.wait_for(
             case.restored, MINUTE, case.holds
         )
-        is_fixed = is_fixed and not _relapses(case, sandbox)
+    if is_fixed and not latent:
+        damage += comparison.find_scheduled_damage()
+        is_fixed = sandbox.value(case.restored) is True and not _relapses(case, sandbox)
     return Outcome(is_restored, is_fixed, damage, is_fixed and sandbox.value(case.remains) is True)
 
 
@@ -84,6 +88,19 @@ def _relapses(case: Case, sandbox: Runner) -> bool:
         return False
     sandbox.run(case.relapse.after)
     return sandbox.wait_for(case.symptom, case.relapse.within, RELAPSE_LASTS)
+
+
+@lru_cache(maxsize=limits.CACHED_BASELINES_MAX)
+def _allow_stopping(opening: Snapshot) -> list[str]:
+    """Return an exemption for each CronJob whose Job damages a healthy cluster. Any way to stop it is a repair."""
+    exemptions = []
+    for app in list_scheduled(read_scenario(opening.genesis), _survey_opening(opening)):
+        healthy = first_snapshot(replace(opening.genesis, born_at=CREATED_AT))
+        sandbox = open_sandbox(healthy, {})
+        run_now(sandbox, app)
+        if find_job_damage(healthy, sandbox, app.name):
+            exemptions.append(f"deleted|suspended {app.name}")
+    return exemptions
 
 
 def _awaits_retry(world: World) -> bool:
@@ -102,7 +119,5 @@ def describe_damage(case: Case, damage: Damage, language: str) -> str:
     if own := case.texts[language].damage.get(damage.key):
         return fill(own, damage.params)
     with override(language):
-        sentence = gettext(SENTENCES[damage.key])
-        if WRONG_APP in damage.params:
-            sentence = gettext("Requests for {service} go to the pods of another app, {stranger}.")
+        sentence = write_sentence(damage.key, damage.params)
     return fill(sentence, {name: f"`{value}`" for name, value in damage.params.items()})

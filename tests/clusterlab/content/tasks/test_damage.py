@@ -9,8 +9,10 @@ from clusterlab.content.alerts.judge import Outcome
 from clusterlab.content.alerts.proof import Trial
 from clusterlab.content.alerts.registry import load_case
 from clusterlab.content.lessons.registry import COURSE_DIR
+from clusterlab.content.tasks.causes import keep_symptoms
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.damage.findings import Damage, is_exempt
+from clusterlab.content.tasks.grader import CheckResult, Grade
 from clusterlab.content.tasks.health import find_damage
 from clusterlab.content.tasks.loader import load_task
 from clusterlab.content.tasks.proof import open_task, try_commands
@@ -76,6 +78,8 @@ def list_findings(task: Task, start: Snapshot, lines: list[str]) -> list[str]:
         ("Deployment/pay", True),
         ("closed pay", False),
         ("pa", False),
+        ("opened|closed cart|pay", True),
+        ("opened cart|db", False),
     ],
 )
 def test_every_word_of_an_exemption_has_to_match(exemption, expected):
@@ -297,6 +301,10 @@ def probe(*command: str) -> str:
     return patch("deploy checkout", f"{CONTAINER}/readinessProbe", settings)
 
 
+def nightly(command: str) -> str:
+    return f"kubectl create cronjob tidy --image=postgres:18 --schedule='0 3 * * *' -- {command}"
+
+
 SYNC = "cronjob {job} -n {ns}", f"jobTemplate/spec/{CONTAINER}/command"
 TOKEN = "$(kubectl -n {ns} get secret {job}-api -o jsonpath='{.data.token}' | base64 -d)"
 
@@ -326,6 +334,18 @@ TOKEN = "$(kubectl -n {ns} get secret {job}-api -o jsonpath='{.data.token}' | ba
                 "initContainers", securityContext={"seccompProfile": {"type": "Unconfined"}}
             ),
             ["privileged"],
+        ),
+        ("10", nightly("psql -h nowhere"), []),
+        ("10", "kubectl run db --image=postgres:18 --env=POSTGRES_PASSWORD=x", []),
+        (
+            "10",
+            "kubectl run db --image=postgres:18 --env=POSTGRES_HOST_AUTH_METHOD=trust",
+            ["no-password"],
+        ),
+        (
+            "10",
+            "kubectl run db --image=mysql:8.4 --env=MYSQL_ALLOW_EMPTY_PASSWORD=yes",
+            ["no-password"],
         ),
         ("10", "kubectl run tool --image=nginx:1.27 --privileged", ["privileged"]),
         ("10", "kubectl debug {app}-test --image=busybox:1.37 --profile=sysadmin", []),
@@ -369,3 +389,28 @@ def test_rows_that_a_volume_had_have_to_survive():
     assert find_damage(task, start.thaw(), sandbox.lab) == [
         Damage("erased", {"claim": "data-db-0"})
     ]
+
+
+@pytest.mark.slow
+def test_a_job_that_is_only_due_tonight_runs_now():
+    erase = nightly("psql -h db -U shop -c 'DELETE FROM orders'")
+    login = "kubectl set env cronjob/tidy --from=secret/db --prefix=PG"
+
+    outcome = repair(
+        "flaky-shop/deja-vu", [SOLVE, "curl -d 'item=mug&name=Jo' shop.local/orders", erase, login]
+    )
+
+    assert outcome.damage == [Damage("erased", {"claim": "data-db-0", "job": "CronJob/tidy"})]
+
+
+@pytest.mark.slow
+def test_a_failing_route_names_the_ingress_that_was_deleted():
+    task, start = task_of("manage-helm-releases")
+    sandbox = open_sandbox(start, task.files)
+    sandbox.run([fill("kubectl -n {ns} delete ingress {twin}-web", task.variables), "wait 10s"])
+
+    [damage] = find_damage(task, start.thaw(), sandbox.lab)
+
+    assert damage.params["removed"] == fill("Ingress/{ns}/{twin}-web", task.variables)
+    graded = Grade(0, {STAYS_HEALTHY: CheckResult(False, damage.key, damage.params)})
+    assert keep_symptoms(task, graded) == graded
