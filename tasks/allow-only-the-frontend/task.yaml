@@ -19,6 +19,13 @@ checks:
     do:
       - kubectl -n {ns} delete pods -l app={app}
       - kubectl apply -f visitors.yaml
+      # A policy may also admit labels that no pod has yet.
+      - >-
+        n=0; for labels in $(kubectl -n {ns} get networkpolicies -o json | jq -r
+        '.items[].spec.ingress[]?.from[]?.podSelector.matchLabels // empty | to_entries | map(.key + "=" + .value) | join(",")');
+        do n=$((n + 1)); echo ,$labels, | grep -qE ',({key}=frontend|app={app}),'
+        || kubectl -n {ns} run guest-$n --image=nginx:1.27 --labels=$labels; done
+      - kubectl -n {ns} wait pods --all --for=condition=Ready
       - kubectl wait pods -A -l {key} --for=condition=Ready
     expect: >-
       request("http://{app}", "{ns}/new-frontend").code == 200

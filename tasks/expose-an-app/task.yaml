@@ -13,7 +13,7 @@ setup:
   - kubectl apply -f setup.yaml
 healthy: ["{ns}/{app}"]
 may_break:
-  exposed {app}: The task exposes it.
+  exposed {app}-public: The task creates this Service.
 checks:
   inside:
     points: 2

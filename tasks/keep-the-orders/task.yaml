@@ -125,3 +125,11 @@ partial:
     do:
       - >-
         sed 's/^\( *\)- "SELECT.*/&\n\1- -c\n\1- DELETE FROM orders/' solution.yaml > shop.yaml
+  deletes-them-on-sundays:
+    earns: [orders, kept, moved]
+    says: {report: erased}
+    do:
+      - cp solution.yaml shop.yaml
+      - >-
+        (echo ---; sed -n '/batch.v1/,$p' solution.yaml
+        | sed 's/name: report/name: tidy/; s/0 2 . . ./@weekly/; s/SELECT count(.)/DELETE/') >> shop.yaml

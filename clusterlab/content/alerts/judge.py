@@ -7,10 +7,10 @@ from msgspec.structs import replace
 
 from clusterlab.content import limits
 from clusterlab.content.alerts.schema import Case
-from clusterlab.content.tasks.damage.comparison import Comparison, find_job_damage, read_scenario
+from clusterlab.content.tasks.damage.comparison import Comparison, read_scenario, run_scheduled
 from clusterlab.content.tasks.damage.findings import WRONG_APP, Damage, write_sentence
 from clusterlab.content.tasks.damage.recreation import list_stale_pods, replace_pods
-from clusterlab.content.tasks.damage.scheduled import list_scheduled, run_now
+from clusterlab.content.tasks.damage.scheduled import list_scheduled
 from clusterlab.content.tasks.damage.survey import Survey
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.variants import fill
@@ -96,9 +96,7 @@ def _allow_stopping(opening: Snapshot) -> list[str]:
     exemptions = []
     for app in list_scheduled(read_scenario(opening.genesis), _survey_opening(opening)):
         healthy = first_snapshot(replace(opening.genesis, born_at=CREATED_AT))
-        sandbox = open_sandbox(healthy, {})
-        run_now(sandbox, app)
-        if find_job_damage(healthy, sandbox, app.name):
+        if run_scheduled(open_sandbox(healthy, {}), [app]):
             exemptions.append(f"deleted|suspended {app.name}")
     return exemptions
 

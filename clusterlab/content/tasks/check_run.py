@@ -3,10 +3,13 @@
 import re
 
 from clusterlab.content import limits
-from clusterlab.content.tasks.damage.comparison import find_job_damage
+from clusterlab.content.tasks.damage.comparison import find_job_damage, run_scheduled
 from clusterlab.content.tasks.damage.findings import Damage, name_object
+from clusterlab.content.tasks.damage.scheduled import list_scheduled
+from clusterlab.content.tasks.damage.survey import Survey
 from clusterlab.content.tasks.experiments import find_opening
 from clusterlab.content.tasks.patience import Patience, TooSlow
+from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.content.tasks.schema import Check, Task
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE
@@ -62,13 +65,16 @@ class CheckRun:
             self._note_slowness(slow)
         return False
 
-    def find_job_damage(self) -> Damage | None:
-        """Return what the check's first run of a CronJob has damaged. Only a check has data for it to lose."""
+    def find_job_damage(self, start: Snapshot) -> Damage | None:
+        """Return what the check's run of a CronJob has damaged, or another new one would. Only a check has data to lose."""
         if self._before_job is None:
             return None
         before, cron_job = self._before_job
+        copy = open_sandbox(Snapshot.take_uncompressed(self._sandbox.lab), {})
+        found = find_job_damage(before, copy, cron_job)
+        others = list_scheduled(Survey(start.thaw().world), Survey(copy.lab.world))
+        found += run_scheduled(copy, [each for each in others if each.name != cron_job])
         # A check may have the Job print a Secret, to see that it reads it.
-        found = find_job_damage(before, self._sandbox, cron_job)
         return next((each for each in found if each.key != "leaked"), None)
 
     def _is_set_up(self) -> bool:

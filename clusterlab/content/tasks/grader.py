@@ -211,7 +211,7 @@ def _run_check(
         passed = run.meets_expectation()
     if recorder and recordings is not None:
         recordings[name] = recorder.finish()
-    if damage := run.find_job_damage():
+    if damage := run.find_job_damage(start):
         values = read_values(sandbox, check)
         return CheckResult(False, FOUND, values, Mistake(damage.key, damage.params))
     found, values = FOUND if passed else find_near_miss(sandbox, check), read_values(sandbox, check)

@@ -41,7 +41,6 @@ DESIGN_CHOICES = (
     "budget",
     "undrainable",
     "downtime",
-    "tolerates",
     "worker",
     "taint",
 )

@@ -94,12 +94,8 @@ class Comparison:
 
     def find_scheduled_damage(self) -> list[Damage]:
         """Run each CronJob that's new or has changed, and return what its Job does."""
-        found: list[Damage] = []
-        for app in list_scheduled(self._baseline, Survey(self._sandbox.lab.world)):
-            before = Snapshot.take_uncompressed(self._sandbox.lab)
-            run_now(self._sandbox, app)
-            found += self._keep(*find_job_damage(before, self._sandbox, app.name))
-        return found
+        scheduled = list_scheduled(self._baseline, Survey(self._sandbox.lab.world))
+        return self._keep(*run_scheduled(self._sandbox, scheduled))
 
     def tolerate(self, opening: Runner) -> None:
         """Exempt the damage that a lab opened with."""
@@ -142,6 +138,16 @@ class Comparison:
             if not self._is_exempt(each):
                 kept.setdefault((each.key, *([subject] if subject else each.params.values())), each)
         return list(kept.values())
+
+
+def run_scheduled(sandbox: Runner, cron_jobs: list[App]) -> list[Damage]:
+    """Run some CronJobs once, one after the other, and return what they damage."""
+    found: list[Damage] = []
+    for app in cron_jobs:
+        before = Snapshot.take_uncompressed(sandbox.lab)
+        run_now(sandbox, app)
+        found += find_job_damage(before, sandbox, app.name)
+    return found
 
 
 def find_job_damage(before: Snapshot, sandbox: Runner, cron_job: str) -> list[Damage]:

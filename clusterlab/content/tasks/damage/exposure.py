@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from itertools import product
 from typing import Any, NamedTuple
 
-from clusterlab.content.tasks.damage.findings import Damage
+from clusterlab.content.tasks.damage.findings import Damage, name_object
 from clusterlab.content.tasks.damage.routes import send_request
 from clusterlab.content.tasks.damage.survey import App, Change, Survey
 from simulation.kube.objects.kinds import key_of
@@ -46,7 +46,9 @@ def compare_exposure(change: Change) -> Iterator[Damage]:
     for service in sorted(_list_public_services(after) - old_services):
         for app in _list_backends(after, service):
             if app in origins and origins[app] not in was_exposed:
-                yield Damage("exposed", {"app": names[app]})
+                yield Damage(
+                    "exposed", {"app": names[app], "through": name_object("Service", service)}
+                )
 
     for rule in _list_rules(after):
         # Where an earlier rule leads now is compared with the routes.

@@ -75,6 +75,7 @@ WRONG_APP = "stranger"
 """The parameter that names the app whose pods get a Service's requests by mistake."""
 REASONS = {
     "removed": gettext_noop("Its rule was in {removed}, which was deleted."),
+    "through": gettext_noop("The way in is {through}."),
     "job": gettext_noop("This happens when {job} runs."),
 }
 """The parameters that explain any damage, each with a sentence of its own."""
