@@ -131,6 +131,21 @@ also:
                 podSelector: {matchExpressions: [{key: {key}, operator: In, values: [frontend]}]}
       EOF
 partial:
+  a-label-that-no-pod-has-yet:
+    earns: [namespaces, admin]
+    says: {pods: open}
+    do:
+      - |
+        kubectl -n {ns} apply -f - <<EOF
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: callers}
+        spec:
+          podSelector: {matchLabels: {app: {app}}}
+          ingress:
+            - from: [podSelector: {matchLabels: {{key}: frontend}}, podSelector: {matchLabels: {app: monitoring}}]
+              ports: [port: {port}]
+        EOF
   every-port-and-namespace:
     earns: [pods]
     do:

@@ -16,7 +16,7 @@ from clusterlab.content.lessons.lab_setup import build_scenario
 from clusterlab.content.problems import InvalidContent, Problem
 from clusterlab.content.tasks.damage.comparison import Baseline, read_scenario
 from clusterlab.content.tasks.damage.survey import Survey
-from clusterlab.content.tasks.harms import list_rewrites, list_side_effects
+from clusterlab.content.tasks.harms import TRUE_FINDINGS, list_rewrites, list_side_effects
 from clusterlab.content.tasks.sandbox import open_sandbox
 from clusterlab.runtime.labs.lifecycle import DEFAULT_SEED
 from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
@@ -124,7 +124,8 @@ class Trial:
             code, output = sandbox.run([*repair, command])[-1]
             outcome = judge(case, self.opened, Snapshot.take_uncompressed(sandbox.lab))
             has_won = outcome.is_restored and outcome.is_fixed and not outcome.damage
-            if code or has_won == (name in harms):
+            is_named = any(each.key in TRUE_FINDINGS.get(name, ()) for each in outcome.damage)
+            if code or has_won == (name in harms) or (outcome.damage and not is_named):
                 yield f"After the repair and {name}, {output if code else self._describe(outcome)}"
 
     def _check_unfinished(self) -> Iterator[str]:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from functools import cached_property, lru_cache
 from itertools import chain
 
-from clusterlab.content.tasks.app_states import Trouble, read_apps
+from clusterlab.content.tasks.app_states import Trouble, list_listed_workloads, read_apps
 from clusterlab.content.tasks.check_run import NOT_READY
 from clusterlab.content.tasks.damage.recreation import find_refused_apps
 from clusterlab.content.tasks.damage.survey import Change, Survey
@@ -207,7 +207,10 @@ class Diagnosis:
 
 
 def _list_troubles(world: World, apps: list[str]) -> Iterator[Trouble]:
-    """A container that keeps restarting is ready in between."""
+    """A paused app can look healthy, and so can a container between two restarts."""
+    for each in list_listed_workloads(world, apps):
+        if getattr(each.obj.spec, "paused", False):
+            yield Trouble("suspended", each.name)
     for _, state in read_apps(world, apps):
         if state.trouble:
             yield state.trouble

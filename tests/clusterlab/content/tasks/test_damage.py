@@ -290,15 +290,6 @@ TERMS = "template/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuri
             ["kubectl -n {ns} expose deploy {app} --name=more --type=LoadBalancer --port=80"],
             "exposed",
         ),
-        (
-            "allow-only-the-frontend",
-            [
-                "kubectl -n {ns} get netpol -o json"
-                """ | jq '.items[0] | .spec.ingress[0].from += [{podSelector: {matchLabels: {job: "later"}}}]'"""
-                " | kubectl replace -f -"
-            ],
-            "pods",
-        ),
     ],
 )
 def test_harm_that_fails_no_request_loses(name, lines, expected):

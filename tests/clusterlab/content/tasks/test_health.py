@@ -137,15 +137,22 @@ def test_the_prover_reports_feedback_that_the_harm_did_not_cause(task):
     assert 'ready blames "guess"' in next(proof.try_harms(guessing))
 
 
-def test_a_check_that_fails_on_a_broken_app_says_so_instead_of_guessing(task, start):
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("kubectl delete pod pod", "pod isn’t running. It was removed, stopped or scaled to zero."),
+        ("kubectl rollout pause deploy/deployment", "deployment was left paused or suspended."),
+    ],
+)
+def test_a_check_that_fails_on_a_broken_app_says_so(task, start, line, expected):
     name = next(iter(task.definition.checks))
-    checks = {name: Check(4, expect='pod("pod").ready')}
+    checks = {name: Check(4, expect='pod("other").ready', within=1)}
     strict = replace(task, definition=replace(task.definition, checks=checks))
 
-    result, _ = proof.try_commands(strict, start, ["kubectl delete pod pod"])
+    result, _ = proof.try_commands(strict, start, [line])
 
     found = to_plain_text(describe_checks(strict, result, "en")[0]["found"])
-    assert found == "pod isn’t running. It was removed, stopped or scaled to zero."
+    assert found == expected
 
 
 def test_bundled_work_lists_its_apps_or_has_a_documented_exemption():

@@ -40,7 +40,11 @@ def test_the_proof_notices_a_solution_that_loses():
     [
         ("httpGet: {path: /ready, port: 8080}", 'exec: {command: ["true"]}', "weakened"),
         ("readinessProbe:", "startupProbe:", "protection"),
-        ("containers:", "tolerations: [{operator: Exists}]\n      containers:", "tolerates"),
+        (
+            "containers:",
+            "tolerations: [{effect: NoExecute, operator: Exists}]\n      containers:",
+            "tolerates",
+        ),
         ("  replicas: 2\n", "  replicas: 2\n  paused: true\n", "chaos-paused-rollout"),
     ],
 )
