@@ -60,8 +60,8 @@ def try_changes(task: Task, start: Snapshot, solved: Snapshot) -> Iterator[str]:
     feedback = FeedbackProof(task, start, rested)
     for name, command in list_side_effects(before, after, list_exemptions(task)).items():
         changed, error = _change(task, rested, command)
-        found = [error] if error else _judge(task, start, changed, name, feedback)
-        yield from (f"After {name}, {each}." for each in found)
+        mistakes = [error] if error else _judge(task, start, changed, name, feedback)
+        yield from (f"After {name}, {each}." for each in mistakes)
     apps = list_listed_workloads(after.world, definition.healthy or [])
     for name, command in list_rewrites(after, apps).items():
         changed, error = _change(task, rested, command)
