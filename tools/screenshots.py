@@ -184,7 +184,7 @@ def capture_on_call(browser: Browser, site: Site, language: str) -> bytes:
     page = open_page(browser, site, language)
     visitor = Visitor(site, page)
     page.goto(visitor.submit(ALERT_LINK))
-    expect(page.locator("[data-cover=pods]")).to_be_visible()
+    expect(page.locator("[data-kind=Dark][data-key=pods]")).to_be_visible()
     for line, output in INVESTIGATION.items():
         visitor.enter_command(line)
         expect(page.locator("#terminal")).to_contain_text(output)

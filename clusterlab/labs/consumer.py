@@ -23,6 +23,7 @@ from clusterlab import clock
 from clusterlab.labs import limits, traffic
 from clusterlab.labs.base_consumer import SequentialConsumer
 from clusterlab.labs.close_codes import ACK_TIMEOUT, BACKEND_UNAVAILABLE, MOVED, NOT_FOUND
+from clusterlab.labs.dark_frames import darken
 from clusterlab.labs.example_downloads import attach_downloads
 from clusterlab.labs.hub import LabFeed, get_hub
 from clusterlab.labs.link_checks import build_farewell
@@ -30,6 +31,7 @@ from clusterlab.labs.protected_frames import without_causes
 from clusterlab.labs.protocol import (
     build_host_message,
     check_question_size,
+    check_terminal_query,
     id_of,
     message_bucket,
     parse_frame,
@@ -213,6 +215,8 @@ class LabConsumer(SequentialConsumer):
         if "restart" in message:
             await self._restart(id)
             return
+        if self.restrictions.is_dark:
+            check_terminal_query(message)
         if self.restrictions.protection.is_on or self.restrictions.is_stale:
             message = without_diagnosis(message)
         host_message = build_host_message(
@@ -256,7 +260,9 @@ class LabConsumer(SequentialConsumer):
         self.last_sent_at = clock.monotonic()
         if message.masked and self.role == Link.VIEWER:
             message = message.masked
-        if self.restrictions.protection.is_on:
+        if self.restrictions.is_dark:
+            message = darken(message)
+        elif self.restrictions.protection.is_on:
             message = without_causes(message)
         if self.epoch >= 0:
             size = len(message.raw)

@@ -92,6 +92,12 @@ def without_diagnosis(message: dict[str, Any]) -> dict[str, Any]:
     return message | {"plain": True} if is_marked else message
 
 
+def check_terminal_query(message: dict[str, Any]) -> None:
+    """Raise Refused for a query that neither the terminal nor the editor needs."""
+    if "ask" in message and message["ask"] not in (*examinee.QUERIES, "kubectl"):
+        raise Refused("homework-no-diagnosis")
+
+
 def _convert(message: dict[str, Any], role: str, actor: str, socket: str) -> Message:
     id = message.get("id", "")
     if not isinstance(id, str) or len(id) > limits.ID_LENGTH_MAX:

@@ -11,6 +11,7 @@ from django.dispatch import Signal
 
 from clusterlab import clock
 from clusterlab.labs import limits
+from clusterlab.labs.dark_frames import check_dark
 from clusterlab.labs.protocol import check_terminal_only
 from clusterlab.labs.rule_changes import RuleChange
 from clusterlab.labs.threads import in_thread
@@ -45,6 +46,8 @@ class Restrictions:
         self.link = link
         self.is_terminal_only = False
         """Whether the lab refuses its owner's kubectl buttons."""
+        self.is_dark = link is not None
+        """Whether the socket is an alert's, whose learner only sees what their commands print. Until that's decided, it may be."""
         self.protection = Protection()
         self._expires_at = -math.inf if link else math.inf
         self._loading = asyncio.Lock()
@@ -72,16 +75,17 @@ class Restrictions:
         async with self._loading:
             while self.is_stale:
                 self._heard_while_loading = []
-                self.is_terminal_only, self.protection = await _load(self.link)
+                self.is_terminal_only, self.is_dark, self.protection = await _load(self.link)
                 if not any(map(self.protection.is_affected_by, self._heard_while_loading)):
                     latest = clock.time() + limits.RESTRICTIONS_KEPT_S
                     self._expires_at = min(self.protection.until, latest)
 
 
 @in_thread
-def _load(link: Link) -> tuple[bool, Protection]:
+def _load(link: Link) -> tuple[bool, bool, Protection]:
     is_terminal_only = link.role == Link.OWNER and any(
         answer for _, answer in check_terminal_only.send(Link, link=link)
     )
     ((_, protection),) = find_protection.send(Link, link=link)
-    return is_terminal_only, protection
+    is_dark = any(answer for _, answer in check_dark.send(Link, link=link))
+    return is_terminal_only, is_dark, protection

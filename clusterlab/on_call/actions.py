@@ -20,6 +20,7 @@ from clusterlab.on_call.review import REPAIR_HINT, Review
 from clusterlab.practice.actions import Refusal, fast_forward
 from clusterlab.runtime.labs.forks import present_time
 from clusterlab.runtime.labs.what_if import NOT_ACTIONS
+from simulation.kubectl.printed_facts import Facts
 
 Id = Annotated[str, msgspec.Meta(pattern=r"\A[\w.-]{1,64}\Z")]
 ObjectId = Annotated[str, msgspec.Meta(pattern=r"\A[^\x00]{1,400}\Z")]
@@ -49,6 +50,7 @@ class Record(Action, dict=True):
     prompt: str = ""
     output: str = ""
     shown: Annotated[list[ObjectId], msgspec.Meta(max_length=limits.SHOWN_MAX)] = []
+    facts: Annotated[dict[ObjectId, Facts], msgspec.Meta(max_length=limits.SHOWN_MAX)] = {}
     commands: Annotated[list[Id], msgspec.Meta(max_length=limits.SHOWN_MAX)] = []
 
     def admit(self, request: HttpRequest, investigation: Investigation) -> None:
@@ -74,6 +76,7 @@ class Record(Action, dict=True):
             "text": text,
             "output": output,
             "shown": shown,
+            "facts": _storable_facts({id: self.facts[id] for id in shown if id in self.facts}),
             "clues": clues,
         }
 
@@ -215,6 +218,13 @@ def _adopt_unrecorded(investigation: Investigation) -> None:
 def _storable(text: str, length: int) -> str:
     """Postgres can't store a NUL."""
     return text[:length].replace("\0", "\ufffd")
+
+
+def _storable_facts(facts: dict[str, Facts]) -> object:
+    """Without its facts, a line still lights its objects by name."""
+    encoded = msgspec.json.encode(facts)
+    is_storable = len(encoded) <= limits.FACTS_BYTES_MAX and b"\\u0000" not in encoded
+    return msgspec.to_builtins(facts) if is_storable else {}
 
 
 def _require_open(investigation: Investigation) -> None:

@@ -23,7 +23,7 @@ def load_reviews(person: Person | None) -> list[Review]:
     """Return a learner's reviews, oldest first and without the lines' output."""
     alerts = [each.name for each in list_alerts()]
     rows = Investigation.objects.filter(person=person, alert__in=alerts, task=None).defer("opening")
-    lines = Prefetch("lines", Line.objects.defer("output", "shown"))
+    lines = Prefetch("lines", Line.objects.defer("output", "shown", "facts"))
     answered = rows.exclude(answer__isnull=True).prefetch_related(lines)
     return [Review(each, list(each.lines.all())) for each in answered]
 
@@ -79,7 +79,7 @@ def _continue_alert(found: Investigation) -> NextStep:
 
 
 def _repeat_alert(latest: Investigation) -> NextStep | None:
-    if not Review(latest, list(latest.lines.defer("output", "shown"))).repeats_alert:
+    if not Review(latest, list(latest.lines.defer("output", "shown", "facts"))).repeats_alert:
         return None
     fields = _fields_after(latest) | {"alert": latest.alert}
     return _start(_title(latest), gettext("Same alert, new cause"), fields)

@@ -188,7 +188,11 @@ def _check_line(investigation: Investigation, line: Line) -> None:
 
 def _check_helpers(investigation: Investigation, line: Line) -> None:
     """Test each pair of a repair and a change shortly before it, once the second of the two has been measured."""
-    rows = investigation.lines.exclude(measured=None).defer("output", "shown").order_by("position")
+    rows = (
+        investigation.lines.exclude(measured=None)
+        .defer("output", "shown", "facts")
+        .order_by("position")
+    )
     changes = [each for each in rows if each.is_standing_change]
     for number, repair in enumerate(changes):
         effect = repair.effect

@@ -13,6 +13,7 @@ from django.utils.translation import gettext
 
 from clusterlab.labs import results
 from clusterlab.labs.caching import disable_caching
+from clusterlab.labs.dark_frames import check_dark
 from clusterlab.labs.views import check_graded
 from clusterlab.on_call.models import Investigation
 from clusterlab.runtime.models import ID_PATTERN, Link
@@ -51,7 +52,7 @@ class LabGuard:
         return disable_caching(results.refuse(text, 409))
 
 
-@receiver(check_graded)
+@receiver([check_dark, check_graded])
 def is_alert(link: Link, **_: object) -> bool:
-    """Return whether a link opens an alert's lab, which Start over can't replace even after the answer."""
+    """Return whether a link opens an alert's lab. Even after the answer, it stays dark, and Start over can't replace it."""
     return bool(_opened_by(link.secret).exists())

@@ -30,6 +30,9 @@ FINDINGS_MAX = 3
 POINTED_ROWS_MAX = 40
 """Rows of output behind one of a card's facts."""
 
+FACTS_BYTES_MAX = 64 * 1024
+"""What's stored of a line's facts. A pod's take about 250 bytes, and a shop has about 30 pods."""
+
 LINES_PER_HOUR = 3_000
 CHECKS_PER_HOUR = 600
 """Lines that one learner can store, and changes that they can have checked."""

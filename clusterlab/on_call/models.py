@@ -133,7 +133,9 @@ class Line(models.Model):
     text = models.TextField()
     output = models.TextField(blank=True)
     shown = models.JSONField(default=list)
-    """The objects that it uncovered."""
+    """The objects that it showed."""
+    facts = models.JSONField(default=dict, db_default=models.Value({}, models.JSONField()))
+    """What it printed about each of them (simulation/kubectl/printed_facts.py)."""
     clues = models.JSONField(default=dict)
     """By clue, where it starts and ends in `output`."""
     commands = models.JSONField(default=list)

@@ -36,7 +36,7 @@ def export_investigations(person: Person) -> list[dict[str, Any]]:
             "hints": each.hints,
             "answer": each.answer,
             "lines": list(
-                each.lines.values("at", "prompt", "text", "output", "shown", "is_undone")
+                each.lines.values("at", "prompt", "text", "output", "shown", "facts", "is_undone")
             ),
         }
         for each in person.investigations.defer("opening")

@@ -69,7 +69,7 @@ def _play_own(investigation: Investigation) -> Json:
     """Return the opening, and then a picture for each line."""
     camera = Camera()
     steps = [{"key": ""} | camera.take(investigation.opening_snapshot.thaw())]
-    lines = investigation.lines.select_related("lab").defer("output", "shown")
+    lines = investigation.lines.select_related("lab").defer("output", "shown", "facts")
     for lab, group in groupby(lines, key=lambda line: line.lab):
         moments = sorted((line.at, line.key) for line in group)
         playback = Playback(read_history(lab, moments[0][0], moments[-1][0]))

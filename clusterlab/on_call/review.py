@@ -27,7 +27,9 @@ class Review:
     def __init__(self, investigation: Investigation, lines: list[Line] | None = None) -> None:
         """Without `lines`, it loads them without their output."""
         self.investigation = investigation
-        self.lines = list(investigation.lines.defer("output", "shown")) if lines is None else lines
+        self.lines = (
+            list(investigation.lines.defer("output", "shown", "facts")) if lines is None else lines
+        )
 
     @cached_property
     def changes(self) -> list[Line]:

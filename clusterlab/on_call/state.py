@@ -52,7 +52,7 @@ def _describe_night(investigation: Investigation) -> Json | None:
 def describe_line(line: Line) -> Json:
     """Return a line as the terminal showed it."""
     at = line.at + line.investigation.rewound(line.lab_id)
-    fields = ("key", "prompt", "text", "output", "shown", "is_undone")
+    fields = ("key", "prompt", "text", "output", "shown", "facts", "is_undone")
     return {name: getattr(line, name) for name in fields} | {"at": at}
 
 

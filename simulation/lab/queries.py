@@ -16,6 +16,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import ready_since
 from simulation.kube.store.ledger import Entry
 from simulation.kubectl.cmd.last_applied import get_last_applied
+from simulation.kubectl.printed_facts import facts_field
 from simulation.lab.commands import FAULTS
 from simulation.lab.commands.files import file_version
 from simulation.lab.commands.usage import arguments_of
@@ -257,6 +258,8 @@ def _query_session(lab: Lab, query: dict[str, Any]) -> Any:
     # A loop that started before its task was protected can still run `trace`.
     if query.get("plain") and session.script and session.is_protected is not True:
         raise Refused("homework-no-diagnosis")
+    output = (each["text"] for each in response["lines"])
+    response |= facts_field(lab.world, response.get("shown", ()), output)
     return response | prompt_fields(lab.world) | {"blocked": is_blocked(lab.world, session)}
 
 

@@ -17,6 +17,7 @@ from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cli.resources import resolve_resource
 from simulation.kubectl.cmd import config
 from simulation.kubectl.paths import home_relative
+from simulation.kubectl.printed_facts import facts_field
 from simulation.kubectl.printers.output import split_stderr
 from simulation.kubectl.sightings import Sightings, collect_sightings, report_visit
 from simulation.lab.commands import FAULTS, parse_fault, to_json
@@ -67,6 +68,7 @@ def handle_line(
     - `editor_line`: the end of the line, which opens a file. The page sends it afterward, unless
     `needs_success` is set and the rest failed.
     - `shown`: in an On call lab, the objects that the line has shown.
+    - `facts`: what it has printed about them.
     """
     line = with_status(line, status)
     if not lab.world.is_on_call:
@@ -75,9 +77,10 @@ def handle_line(
         response = _dispatch(lab, line, server, inside)
     if response["waits"]:
         return response
-    for stream in ("before", "stdout", "stderr"):
-        sightings.match_output(response.get(stream, "").splitlines())
-    return response | sightings.response_fields()
+    streams = [response.get(each, "") for each in ("before", "stdout", "stderr")]
+    for text in streams:
+        sightings.match_output(text.splitlines())
+    return response | sightings.response_fields() | facts_field(lab.world, sightings.shown, streams)
 
 
 def _dispatch(lab: Lab, line: str, server: str, inside: tuple[str, ...]) -> dict[str, Any]:

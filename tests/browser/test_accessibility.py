@@ -271,11 +271,13 @@ def test_an_alert_by_ear_in_a_zoomed_window(visit: Visit) -> None:
     visitor = visit(width=683, height=325)
     page, listener = visitor.page, Listener(visitor.page)
     page.goto(visitor.submit(link_to("cant-pay", "selector-typo")))
-    listener.hear("Select a part")
+    listener.hear("Tap the dark")
     assert zoom_problems(page) == []
 
-    page.locator("[data-cover=services]").press("Enter")
-    listener.hear("pay, type ClusterIP")
+    page.locator("[data-kind=Dark][data-key=services]").press("Enter")
+    listener.hear("The Services are cart, pay, and web")
+    expect(page.locator("#scene :focus")).to_have_count(1)
+    page.locator("#result").press("Enter")
     page.locator("#terminal textarea").click()
     expect(page.locator("body[data-typing]")).to_have_count(0)
     assert zoom_problems(page) == []
@@ -295,7 +297,7 @@ def test_a_repaired_alert_names_its_next_button(visit: Visit) -> None:
     visitor = visit()
     page, listener = visitor.page, Listener(visitor.page)
     page.goto(visitor.submit(link_to("cant-pay", "selector-typo")))
-    listener.hear("Select a part")
+    listener.hear("Tap the dark")
 
     visitor.enter_command("kubectl set selector service pay app=pay")
     listener.hear("served again.*Button: Explain it")

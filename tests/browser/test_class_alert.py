@@ -29,7 +29,7 @@ def test_two_students_diagnose_an_alert_and_the_projector_charts_their_answers(v
     room.press("Start")
     expect(room.page.locator("#cause")).to_contain_text("app=pya")
     for student in (mina, joon):
-        expect(student.page.locator("[data-cover=pods]")).to_be_visible()
+        expect(student.page.locator("[data-kind=Dark][data-key=pods]")).to_be_visible()
 
     for student in (mina, joon):
         student.page.locator("#terminal").click()

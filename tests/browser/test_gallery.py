@@ -100,7 +100,7 @@ def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
         case, screen = next(iter(problems))
         page.evaluate("place => gallery.showCase(...place)", [case, STAGES[screen]])
     assert problems == {}
-    for case in ("dead-node", "no-quorum", "broken-rollout", "covered-pay", "uncovered"):
+    for case in ("dead-node", "no-quorum", "broken-rollout", "night", "night-lit"):
         page.evaluate("place => gallery.showCase(...place)", [case, STAGES["laptop"]])
         assert axe_violations(page, "#diagram") == []
     page.add_style_tag(content="[data-workload] { max-width: 3em }")
@@ -125,36 +125,6 @@ def test_the_week_s_shop_keeps_its_customers_on_a_low_stage(
         for app in ("web", "report")
     )
     assert web and report and report["width"] / web["width"] == pytest.approx(2, abs=0.1)
-
-
-def test_a_covered_part_keeps_its_place_and_stays_in_reach_on_a_phone(
-    open_gallery: OpenGallery,
-) -> None:
-    page = open_gallery("laptop", "ko")
-    phone = {"width": 390, "height": 245}
-    middles = {}
-    for case in ("covered", "covered-pay", "covered-nodes", "covered-system"):
-        page.evaluate("place => gallery.showCase(...place)", [case, phone])
-        commands = page.locator("[data-cover] code")
-        bottoms = commands.evaluate_all(
-            "all => all.map(each => each.getBoundingClientRect().bottom - diagram.getBoundingClientRect().top)"
-        )
-        assert 0 < max(bottoms) <= phone["height"], case
-
-        page.evaluate("place => gallery.showCase(...place)", [case, STAGES["laptop"]])
-        middles[case] = page.locator("[data-cover]:not([data-cover=system])").evaluate_all(
-            "all => all.map(each => each.getBoundingClientRect()).map(({ x, width }) => Math.round(x + width / 2))"
-        )
-
-    assert list(middles.values()) == [middles["covered"]] * len(middles)
-
-
-def test_a_phone_scrolls_to_what_was_just_uncovered(open_gallery: OpenGallery) -> None:
-    page = open_gallery("laptop", "en")
-    for case in ("covered", "covered-nodes"):
-        page.evaluate("place => gallery.showCase(...place)", [case, {"width": 390, "height": 245}])
-
-    expect(page.locator("[data-node=worker-4]")).to_be_in_viewport(ratio=0.9)
 
 
 def test_the_scale_buttons_stay_in_place_while_pods_pile_up(open_gallery: OpenGallery) -> None:

@@ -1,4 +1,4 @@
-"""On call in a browser: from the covered picture to the review."""
+"""On call in a browser: from the dark shop to the review."""
 
 import re
 
@@ -10,7 +10,7 @@ from tests.support.server.on_call import link_to
 pytestmark = pytest.mark.slow
 WORDS_MAX = 130
 COUNT_WORDS = """() => {
-  const typed = document.querySelectorAll("#terminal, #card :is(pre, samp), #transcript :is(code, pre, samp, time)");
+  const typed = document.querySelectorAll("#terminal, #card samp, #result code, #transcript :is(code, pre, samp, time)");
   const count = (element) => element.checkVisibility() ? element.innerText.match(/\\S*[\\p{L}\\d]\\S*/gu)?.length ?? 0 : 0;
   const sum = (elements) => [...elements].reduce((total, each) => total + count(each), 0);
   return sum(document.querySelectorAll("header.top, main")) - sum(typed);
@@ -45,7 +45,7 @@ def build(page, line):
 
 def start(visitor, alert, cause):
     visitor.page.goto(visitor.submit(link_to(alert, cause)))
-    expect(visitor.page.locator("[data-cover=pods]")).to_be_visible()
+    expect(visitor.page.locator("[data-kind=Dark][data-key=pods]")).to_be_visible()
     return visitor.page
 
 
@@ -54,7 +54,7 @@ def earned(page):
 
 
 def open_card(page, part, selector):
-    page.locator(f"[data-cover={part}]").click()
+    page.locator(f"[data-kind=Dark][data-key={part}]").click()
     page.locator(f"#scene {selector}").first.click()
     return page.locator("#card")
 
@@ -72,7 +72,11 @@ def test_a_beginner_solves_the_starter_causes_from_the_card_on_a_korean_phone(vi
     visitor = visit("ko", 390, 664, has_touch=True, is_mobile=True, bypass_csp=True)
     page = start(visitor, "cant-pay", "selector-typo")
     expect(page.locator("#scene").get_by_text("pay", exact=True)).to_have_count(0)
+    expect(page.locator("#alert")).to_contain_text("어두운 곳을 눌러 보세요")
+    assert visitor.axe_violations() == []
     card = open_card(page, "services", "[data-kind=Service][data-key$=pay]")
+    expect(page.locator("#result")).to_contain_text("pay 서비스로 이어진 파드가 없어요")
+    expect(page.locator("[data-close-up] [data-verdict=other]").first).to_contain_text("app=pay")
     expect(card.locator("dd").nth(1)).to_have_text("0")
     card.get_by_role("button", name="바꾸기").first.click()
     assert visitor.axe_violations() == []
@@ -91,9 +95,11 @@ def test_a_beginner_solves_the_starter_causes_from_the_card_on_a_korean_phone(vi
     start(visitor, "cant-pay", "wrong-port")
     open_card(page, "pods", "[data-kind=Pod][data-key*=pay]")
     expect(card.locator("dd").nth(2)).to_have_text("8080")
+    press(page, "닫기")
     open_card(page, "services", "[data-kind=Service][data-key$=pay]")
-    card.get_by_role("button", name="kubectl describe service pay").click()
-    expect(card.locator("pre")).to_contain_text("TargetPort:")
+    page.locator("#result").filter(has_text="pay 서비스").click()
+    expect(page.locator("#terminal")).to_contain_text("TargetPort:")
+    page.locator("#result").click()
     press(page, "파드로 보내는 포트: 바꾸기", "8080")
     expect(card.locator("dd").nth(2)).to_contain_text("8080")
     explain(page, "서비스 pay", "보내는 포트")
@@ -142,14 +148,14 @@ def test_an_investigation_survives_a_lost_connection_an_undo_and_a_reload(visit)
     page.reload()
 
     expect(page.locator("#terminal")).to_contain_text("TargetPort:")
-    expect(page.locator("#scene").get_by_text("cart", exact=True)).to_have_count(1)
+    expect(page.locator("#scene [data-kind=Service]")).to_have_text(["pay"])
     visitor.enter_command("kubectl delete service pay")
     expect(page.locator("#graph [data-marker=own]")).to_have_count(1)
     expect(page.locator("#graph [data-level]")).to_have_text(["100%"])
     press(
         page,
         "Hint",
-        "Uncover the picture",
+        "Show where to look",
         "Point at the evidence",
         "Show the repair",
         "Undo my changes and run the repair",
@@ -174,15 +180,22 @@ def test_an_investigation_survives_a_lost_connection_an_undo_and_a_reload(visit)
     expect(page.locator("#scene")).to_contain_text("All served")
     check_length(page)
     page.get_by_role("button", name="Same alert, new cause").click()
-    expect(page.locator("[data-cover=pods][data-state=covered]")).to_be_visible()
+    expect(page.locator("[data-kind=Dark][data-key=pods]")).to_be_visible()
     expect(page.locator("h1")).to_contain_text("can't pay")
     assert len(failures) == 1
     visitor.errors[:] = [each for each in visitor.errors if "503" not in each]
 
 
-def test_a_long_output_is_stored_and_a_change_without_a_line_is_checked_on_load(visit):
-    visitor = visit()
+def test_only_output_arrives_a_long_one_is_stored_and_a_lost_line_is_checked_on_load(visit):
+    visitor, received = visit(), []
+    visitor.page.on(
+        "websocket", lambda socket: socket.on("framereceived", lambda each: received.append(each))
+    )
     page = start(visitor, "cant-pay", "selector-typo")
+    visitor.enter_command("kubectl get ingress")
+    expect(page.locator("#scene [data-kind=Ingress]")).to_be_visible()
+    assert "snapshot" in "".join(received)
+    assert not re.search(r"worker-|pay-|endpoints", "".join(received))
 
     def lose_lines(route):
         action = route.request.post_data_json

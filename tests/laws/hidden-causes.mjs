@@ -3,8 +3,6 @@
 import process from "node:process";
 import { createInterface } from "node:readline";
 
-import { idsOf } from "../../static/js/views/stage/covered/facts.ts";
-import { buildCoveredScene } from "../../static/js/views/stage/covered/scene.ts";
 import { buildScene } from "../../static/js/views/stage/model/build.ts";
 import { WHOLE_LAB } from "../../static/js/views/stage/view.ts";
 
@@ -14,7 +12,6 @@ const viewOf = (tables, now, explains) => ({
   setup: WHOLE_LAB,
   explains,
 });
-const drawCovered = (tables, now, shown = "all") => buildCoveredScene({ ...viewOf(tables, now, true), covered: { shown, run() {} } });
 
 const partsOf = (value) => (value && typeof value === "object" ? [value, ...Object.values(value).flatMap(partsOf)] : []);
 
@@ -53,10 +50,6 @@ for await (const line of createInterface({ input: process.stdin })) {
     // An exam has no picture.
     if (tables.route) report(name, `the scene for ${viewer}`, find(IN_SCENES, buildScene(viewOf(tables, now, false))));
   }
-  const [covered, withoutCauses] = [whole, hidden["On call"]].map((tables) => drawCovered(tables, now));
-  const listed = new Set(idsOf(viewOf(whole, now).store));
-  report(name, "the picture of every listed object", find(IN_SCENES, drawCovered(whole, now, listed)));
-  report(name, "the covered picture", JSON.stringify(covered) === JSON.stringify(withoutCauses) ? [] : ["something from a hidden table"]);
 }
 
 for (const name of unproven) print(`The search for ${name} found none in the whole frames`);

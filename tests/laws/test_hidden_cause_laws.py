@@ -1,4 +1,4 @@
-"""No cause reaches an exam, protected homework or a covered picture, in the frames or in the scene."""
+"""No cause reaches an exam, protected homework or an alert, in the frames or in the scene."""
 
 import subprocess
 from collections.abc import Iterator

@@ -8,7 +8,9 @@ from typing import Any
 
 import msgspec
 
+from simulation.lab import queries
 from simulation.lab.genesis import Genesis
+from simulation.lab.lab import Lab
 from simulation.lab.pieces.catalog import ZONE
 from simulation.lab.pieces.query import edit_dial
 from simulation.projection.frame import FrameFolder
@@ -32,8 +34,8 @@ class Case:
     """The newest pod is on its way to its worker."""
     is_election: bool = False
     """The last command lets an election take place, and the frame shows its requests for votes."""
-    shown: str | None = None
-    """Covers the picture, except for the IDs that this regular expression matches. "all" is the first hint."""
+    looks: Sequence[str] | None = None
+    """Draws the night of an alert, after these read-only lines."""
     close_up: str = ""
     """A close-up's figure and arguments, which is drawn instead of the stage."""
     is_day: bool = False
@@ -163,6 +165,12 @@ TWO_HELPERS = {
 }
 NO_RETRIES = "kubectl annotate ingress shop nginx.ingress.kubernetes.io/proxy-next-upstream=off"
 LONG_NAME = "customer-notification-preferences-reconciler"
+
+EVERYTHING = (
+    "kubectl describe ingress",
+    "kubectl get services,nodes,statefulsets",
+    "kubectl get deployments,pods -A -o wide",
+)
 
 CASES = {
     "healthy": Case(),
@@ -374,27 +382,19 @@ CASES = {
         "wait 2m",
         zoned=["web", "cart", "pay"],
     ),
-    "covered": Case([WRONG_PORT, "wait 10s"], shown="nothing"),
-    "covered-pay": Case([WRONG_PORT, "wait 10s"], shown="Ingress/|(Service|Pod)/default/pay"),
-    "covered-nodes": Case(
-        ["power-off worker-3", "wait 2m"], shown="Node/|Machine/worker-3|Service/default/"
-    ),
-    "covered-system": Case(["power-off worker-3", "wait 2m"], shown="Pod/"),
-    "covered-no-quorum": Case(
-        ["power-off cp-1", "power-off cp-3", "wait 1m"], shown="Machine/cp-|Deployment/"
-    ),
-    "uncovered": Case(
+    "night": Case([WRONG_PORT, "wait 10s"], looks=[]),
+    "night-unplaced": Case([WRONG_PORT, "wait 10s"], looks=["kubectl get pods"]),
+    "night-lit": Case(
         [
             "kubectl set image deployment/cart cart=shop.local/cart:9.9",
             "kubectl cordon worker-1",
             "cut worker-3",
-            "power-off cp-2",
             "kubectl scale deployment web --replicas=9",
             "wait 2m",
         ],
-        shown="all",
+        looks=EVERYTHING,
     ),
-    "uncovered-database": Case([STATEFUL_SET_AND_DAEMON_SET, "wait 1m"], "shop-v2", shown="all"),
+    "night-database": Case([STATEFUL_SET_AND_DAEMON_SET, "wait 1m"], "shop-v2", looks=EVERYTHING),
     "servers": Case(
         [
             "docker -c server-b pull shop.local/catalog",
@@ -407,6 +407,14 @@ CASES = {
         "servers",
     ),
 }
+
+
+def _look(lab: Lab, text: str) -> dict[str, Any]:
+    """Return a line as On call stores it."""
+    lab.sessions.state.is_on_call = True
+    response = queries.answer(lab, {"ask": "line", "line": text})
+    line = {"text": text, "output": response["stdout"], "at": lab.now}
+    return line | {name: response[name] for name in ("shown", "facts") if name in response}
 
 
 @cache
@@ -433,7 +441,7 @@ def record_case(name: str) -> dict[str, Any]:
         "isFlight": case.is_flight,
         "selection": case.selection,
         "hasDetails": case.has_details,
-        "shown": case.shown,
+        "lines": None if case.looks is None else [_look(runner.lab, each) for each in case.looks],
         "closeUp": case.close_up,
         "isDay": case.is_day,
     }

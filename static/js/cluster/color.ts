@@ -16,7 +16,7 @@ export const serviceColor = ({ lane }: { lane: number }): string => `var(--app-$
 /** Return the color of something that only has a name, such as a container on a plain server. */
 export const nameColor = (name: string): string => serviceColor({ lane: laneOfName(name) });
 
-const laneOfName = (name: string): number =>
+export const laneOfName = (name: string): number =>
   SHOP_LANES.get(name) ??
   3 + ([...name].reduce((sum, character) => (sum * 31 + character.charCodeAt(0)) % 9973, 0) % (COLORS - 3));
 

@@ -46,17 +46,16 @@ export function ClusterPicture(props: Props): VNode {
   const revealed = useRef<{ sought?: Props["sought"]; layout?: string; subject?: Element | null }>({});
   const camera = useRef<Camera>(null);
   const { actions, isProjected } = props;
-  const isCovered = Boolean(props.stage?.covered);
   // The stage follows the store by itself. A new function here would make it draw each frame twice.
   const select = useCallback<PictureActions["select"]>(
     (kind, key = "", byKey) => {
       // On a projector, only a pod has a card.
       const hasCard = Boolean(actions) && (!isProjected || kind === "Pod");
-      if (kind && !isCovered && opensOnSelection(store, { kind, key }, hasCard)) store.openCloseUp({ kind, key });
+      if (kind && opensOnSelection(store, { kind, key }, hasCard)) store.openCloseUp({ kind, key });
       else if (actions?.select) actions.select(kind, key, byKey);
       else store.select(kind, key);
     },
-    [store, actions, isProjected, isCovered],
+    [store, actions, isProjected],
   );
 
   // The effect below draws and measures the picture, so it has to run when any of these change.
@@ -107,8 +106,9 @@ function draw(
     hasLevers: Boolean(actions) && explains,
     isRunning: stage?.isRunning,
     isFollowing: isStill,
+    hasCaption: stage?.hasCaption,
   };
-  if (!stage?.covered && camera.draw(lab, access)) return;
+  if (camera.draw(lab, access)) return;
   const chosen = chooseView(lab, view, Boolean(actions) || explains, camera.prepare(store));
   const { size } = viewport;
   const shared = {

@@ -1,4 +1,4 @@
-// Chooses how to draw a lab's machines: on the stage, as a large cluster's tiles, or covered.
+// Chooses how to draw a lab's machines: on the stage, or as a large cluster's tiles.
 
 import type { VNode } from "preact";
 import { isMany } from "../cluster/size.ts";
@@ -9,8 +9,6 @@ import { has } from "./stage/view.ts";
 export type MachinesProps = StageProps;
 
 export function MachinesView(view: MachinesProps): VNode {
-  const { covered } = view;
-  if (covered) return covered.draw({ ...view, covered });
   const hasTiles = isMany(view.store) && has(view, "workers") && !view.setup.cards;
   return hasTiles ? <LargeCluster {...view} /> : <Stage {...view} />;
 }

@@ -50,6 +50,8 @@ export interface ToolOptions {
     text: string,
     outcome: { lines: { stream: string; text: string }[]; status: number; session: string },
   ): void;
+  /** Return a table that the lab's frames don't have. */
+  knownTable?(name: string): object | undefined;
   /** Return more completions for the end of a line. */
   suggest?(line: string): string[];
   saved?(name: string, text: string): void;
@@ -107,7 +109,7 @@ function createHost(tools: Tools, getLab: () => Lab, options: ToolOptions) {
         .order({ pace: { paused: false } })
         .catch(report),
     now: (): number => getLab().store.now(),
-    table: (name: string) => Reflect.get(getLab().store.live, name) ?? {},
+    table: (name: string) => Reflect.get(getLab().store.live, name) ?? options.knownTable?.(name) ?? {},
     reveal: (): void => tools.show("editor"),
     edit: (kind: string, key: string, options?: OpenOptions): Promise<void> => tools.edit(kind, key, options),
     folder: (): string => tools.terminal?.shell.folder ?? "",

@@ -110,3 +110,28 @@ def test_frames_have_no_causes() -> None:
 
     assert FrameFolder(lab).snapshot().keys() & CAUSE_TABLES
     assert not FrameFolder(on_call(lab)).snapshot().keys() & CAUSE_TABLES
+
+
+@pytest.mark.parametrize(
+    ("line", "kind", "known", "unknown"),
+    [
+        ("kubectl get pods -l app=pay", "Pod", {"status", "ready"}, {"node", "labels", "ip"}),
+        ("kubectl get pods -l app=pay -o wide", "Pod", {"node", "ip"}, {"labels", "containers"}),
+        ("kubectl get pods -l app=pay -o json", "Pod", {"labels", "containers", "ports"}, set()),
+        ("kubectl get pods -l app=pay -o name", "Pod", {"workload"}, {"status", "ready"}),
+        ("kubectl get service pay", "Service", {"ip"}, {"labels", "endpoints", "ports"}),
+        ("kubectl describe service pay", "Service", {"labels", "endpoints", "ports"}, set()),
+        ("kubectl describe service pay | grep Sel", "Service", {"labels"}, {"endpoints"}),
+        ("kubectl get deployments,services", "Deployment", {"ready", "wanted"}, {"containers"}),
+        ("kubectl describe ingress", "Ingress", {"rules"}, set()),
+        ("kubectl get nodes", "Node", {"status", "is_cordoned"}, {"is_disk_full"}),
+        ("ssh worker-1 systemctl status kubelet", "Machine", {"stopped"}, set()),
+    ],
+)
+def test_a_line_s_facts_are_those_that_it_printed(line, kind, known, unknown):
+    found = look(on_call(), line).facts
+
+    facts = next(each for id, each in found.items() if id.startswith(f"{kind}/"))
+
+    assert known <= facts.keys()
+    assert not unknown & facts.keys()

@@ -9,11 +9,12 @@ from tests.support.engine.terminals import a_lab
 
 
 class Looked(NamedTuple):
-    """A line's output, and the ids in its `shown`."""
+    """A line's output, the ids in its `shown`, and its `facts`."""
 
     text: str
     stdout: str
     shown: set[str]
+    facts: dict[str, Any]
 
 
 def on_call(lab: Lab | None = None) -> Lab:
@@ -39,7 +40,7 @@ def look(
         submit(lab, order)
     if not body["waits"] and not body.get("records"):
         text = body.get("before", "") + body["stdout"] + body["stderr"]
-        return Looked(text, body["stdout"], set(body.get("shown", ())))
+        return Looked(text, body["stdout"], set(body.get("shown", ())), body.get("facts", {}))
     id, end = submit(lab, {"do": "kubectl", "argv": body["argv"]}), lab.now + patience
     while lab.sessions.state.sessions[id].exit_code is None and lab.now < end:
         lab.advance(min(lab.now + 200, end))
@@ -47,4 +48,4 @@ def look(
     body = queries.answer(lab, {"ask": "session", "session": id})
     text = "".join(f"{each['text']}\n" for each in body["lines"])
     stdout = "".join(f"{each['text']}\n" for each in body["lines"] if each["stream"] == "stdout")
-    return Looked(text, stdout, set(body.get("shown", ())))
+    return Looked(text, stdout, set(body.get("shown", ())), body.get("facts", {}))

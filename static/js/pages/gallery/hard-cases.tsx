@@ -8,9 +8,10 @@ import { Store } from "../../core/store.ts";
 import { CATALOG } from "../../views/figures/catalog.ts";
 import { Figures } from "../../views/figures/figures.tsx";
 import { MachinesView } from "../../views/machines-view.tsx";
-import { cover } from "../../views/stage/covered/cover.tsx";
-import { idsOf } from "../../views/stage/covered/facts.ts";
-import { type Covered, type Layer, type Setup, WHOLE_LAB } from "../../views/stage/view.ts";
+import { type Layer, type Setup, WHOLE_LAB } from "../../views/stage/view.ts";
+import nightStyles from "../on-call/night/night.module.css";
+import { buildNight } from "../on-call/night/scene.ts";
+import { Sight } from "../on-call/night/sight.ts";
 
 export interface Screen {
   width: number;
@@ -48,13 +49,6 @@ function showRequests(
   store.beat = { ...phase, id: 1, ms: BEAT_MS };
 }
 
-function coverExcept(store: Store, pattern: string): Covered {
-  if (pattern === "all") return cover(pattern, idle);
-  const ids = idsOf(store).filter((id) => id.match(`^(${pattern})`));
-  const facts = ["backends/default/shop", ...["endpoints", "target", "port"].map((name) => `${name}/default/pay`)];
-  return cover(new Set([...ids, ...facts]), idle);
-}
-
 async function drawCloseUp(store: Store, row: string, isRunning: boolean): Promise<VNode> {
   const figures = new Figures(CATALOG);
   figures.loaded = new Map([[row.split(" ")[0], await CATALOG[row.split(" ")[0]]()]]);
@@ -66,7 +60,7 @@ export async function showCase(
   name: string,
   { width, height, isProjected, isRunning = false }: Screen,
 ): Promise<HTMLElement> {
-  const { at, tables, selection, hasDetails, election, isFlight, shown, closeUp, isDay } = await (
+  const { at, tables, selection, hasDetails, election, isFlight, lines, closeUp, isDay } = await (
     await exchange(`/stage/${name}.json`, { timeoutMs: 600_000 })
   ).json();
   const store = new Store("owner");
@@ -79,8 +73,8 @@ export async function showCase(
   const controls = isProjected || isDay ? null : { select: idle, command: idle };
   render(
     <div
-      // One covered case turns into the next, as it would after a command.
-      key={`${shown ? "covered" : name} ${width}`}
+      key={`${name} ${width}`}
+      {...(lines && { class: nightStyles.night, "data-theme": "dark" })}
       id="diagram"
       style={{
         width: `${width}px`,
@@ -100,7 +94,10 @@ export async function showCase(
           controls={controls}
           isProjected={isProjected}
           isRunning={isRunning}
-          {...(shown && { covered: coverExcept(store, shown), watchedRoutes: ["shop.local/pay"] })}
+          {...(lines && {
+            controls: null,
+            scene: buildNight({ sight: new Sight(lines), now: at, changedAt: 0, store, routes: ["shop.local/pay"] }),
+          })}
         />
       )}
     </div>,

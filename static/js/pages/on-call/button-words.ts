@@ -1,10 +1,9 @@
 // Names a line by the button that runs it, for learners who never typed it.
 
-import type { Tables } from "../../core/rows.ts";
-import { buildParts } from "../../views/stage/covered/parts.ts";
 import { t } from "../../words.js";
 import { FACTS } from "../../workspace/inspector/card-facts.tsx";
 import { cardOf } from "./cards.ts";
+import { COMMANDS, type Part, partName } from "./night/parts.ts";
 
 const KINDS = ["Deployment", "Ingress", "Node", "Pod", "Service", "StatefulSet"];
 
@@ -18,9 +17,9 @@ function describeChoice(line: string): string | undefined {
 }
 
 /** Return nothing for a line that neither the picture nor a card runs. */
-export function buttonWords(line: string, store?: Tables): string | undefined {
-  const part = Object.values(buildParts(store ?? { table: () => ({}) }, "all")).find(({ command }) => command === line);
-  if (part) return t("List: {name}", { name: part.name });
+export function buttonWords(line: string): string | undefined {
+  const part = (Object.keys(COMMANDS) as Part[]).find((each) => COMMANDS[each] === line);
+  if (part) return t("List: {name}", { name: partName(part) });
   const route = /^curl -m 5 -i (\S+)$/.exec(line)?.[1];
   if (route) return `${t("Customers")}: ${route}`;
   if (/^kubectl get .*custom-columns=OWNER:.*,REVISION:/.test(line)) return t("List: {name}", { name: t("Revisions") });
@@ -29,7 +28,7 @@ export function buttonWords(line: string, store?: Tables): string | undefined {
   const kind = KINDS.find((each) => each.toLowerCase() === word);
   if (!kind || !name) return undefined;
   const key = kind === "Node" ? name : `${/ -n (\S+)/.exec(line)?.[1] ?? "default"}/${name}`;
-  const { subtitle, lines, facts, actions } = cardOf({ kind, key }, [], []);
+  const { subtitle, lines, facts, actions } = cardOf({ kind, key }, () => [], []);
   const object = `${subtitle} ${name}`;
   if (lines.includes(line)) return t("Look at {object}", { object });
   const label =

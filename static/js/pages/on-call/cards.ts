@@ -12,10 +12,13 @@ import {
   targetPortChoices,
   describeAdmission,
 } from "../../workspace/inspector/card-facts.tsx";
+import { COMMANDS } from "./night/parts.ts";
 import * as read from "./readings.ts";
 import { kindName } from "./suspects.ts";
 
 export const LOG_ROWS = 2;
+/** These are only understood beside their pods. */
+const WITH_PODS = ["Deployment", "Service", "StatefulSet"];
 const REVISION_ANNOTATION = String.raw`.metadata.annotations.deployment\.kubernetes\.io/revision`;
 
 export interface Step {
@@ -41,7 +44,7 @@ export interface Card {
   title: string;
   subtitle?: string;
   term?: string;
-  /** What opening the card runs. */
+  /** What opening the card runs. Its facts come from the first one. */
   lines: string[];
   facts: CardFact[];
   actions: Step[];
@@ -52,7 +55,8 @@ interface Subject {
   namespace: string;
   /** The object as kubectl takes it, with its namespace. */
   target: string;
-  pods: PodRow[];
+  /** Return the pods that have been seen in its namespace. */
+  pods(): PodRow[];
 }
 
 type Content = Omit<Card, "title" | "lines">;
@@ -82,7 +86,7 @@ const service = ({ target, pods }: Subject): Content => ({
       fields: ["Selector"],
       read: (output) => read.field(output, "Selector"),
       choices: (output) =>
-        selectorChoices(pods, read.field(output, "Selector")).map((label) =>
+        selectorChoices(pods(), read.field(output, "Selector")).map((label) =>
           change(label, `kubectl set selector ${target} ${quote(label)}`),
         ),
     },
@@ -97,7 +101,7 @@ const service = ({ target, pods }: Subject): Content => ({
       fields: ["TargetPort"],
       read: (output) => read.withoutProtocol(read.field(output, "TargetPort")),
       choices: (output) =>
-        targetPortChoices(pods, read.servicePort(output)).map(([label, patch]) =>
+        targetPortChoices(pods(), read.servicePort(output)).map(([label, patch]) =>
           change(label, `kubectl patch ${target} -p ${quote(patch)}`),
         ),
     },
@@ -205,18 +209,22 @@ const KINDS: Record<string, (subject: Subject) => Content> = {
 };
 
 /** A kind without facts shows its raw output. */
-export function cardOf({ kind, key }: Selection, pods: PodRow[], routes: string[]): Card {
+export function cardOf({ kind, key }: Selection, seenPods: () => PodRow[], routes: string[]): Card {
   if (kind === "Users") {
     const facts = routes.map((name) => ({ name, line: `curl -m 5 -i ${name}`, read: read.responseStatus }));
     return { title: t("Customers"), lines: facts.map(({ line }) => line), facts, actions: [] };
   }
   const [namespace, name] = splitKey(key);
   const target = `${kind.toLowerCase()}/${name}${namespaceFlag(namespace)}`;
-  const content = KINDS[kind]?.({ name, namespace, target, pods: pods.filter(({ ns }) => ns === namespace) });
+  const pods = () => seenPods().filter(({ ns }) => ns === namespace);
+  const content = KINDS[kind]?.({ name, namespace, target, pods });
   return {
     title: name,
     subtitle: kindName(kind),
-    lines: [describeCommand(kind, key)],
+    lines: [
+      describeCommand(kind, key),
+      ...(WITH_PODS.includes(kind) ? [COMMANDS.pods + namespaceFlag(namespace)] : []),
+    ],
     ...(content ?? { facts: [], actions: [edit(target)] }),
   };
 }

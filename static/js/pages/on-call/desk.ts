@@ -1,30 +1,37 @@
 // The learner's lab and tools. It stores each line with the investigation, and remembers what the lines have shown.
 
+import { batch, computed, effect, untracked } from "@preact/signals";
 import { Lab } from "../../core/lab-client.ts";
 import type { Selection } from "../../core/lab.ts";
-import { hasKeyboard, phone } from "../../core/screen.ts";
+import { phone } from "../../core/screen.ts";
 import { tracked } from "../../core/signals.ts";
 import { newId } from "../../core/socket.ts";
-import { readFacts } from "../../views/stage/covered/facts.ts";
+import { Store } from "../../core/store.ts";
+import { closeUpOf } from "../../views/close-ups/subjects.ts";
 import { t } from "../../words.js";
 import { LabSession } from "../../workspace/lab/session.ts";
 import type { Command } from "../../workspace/terminal/shell.ts";
 import { cardOf } from "./cards.ts";
-import { sinceAlert } from "./clock.ts";
 import { Diagnosis } from "./diagnosis.ts";
 import type { Investigation } from "./investigation.ts";
+import { COMMANDS, DARK, type Part } from "./night/parts.ts";
+import { namesIn, tablesOf } from "./night/rows.ts";
+import { Sight } from "./night/sight.ts";
 import { OpenCard } from "./open-card.ts";
 import type { Alert, Line, LineLimits, State } from "./types.ts";
 
 const ignore = () => {};
-/** Here the picture and the card come first, and the terminal stays closed until the learner opens it. */
-const isTouchPhone = () => phone.matches && !hasKeyboard();
+/** Opening an object doesn't list the pods again this soon. */
+const RELIST_MS = 30_000;
+/** The other close-ups draw what no command prints, such as a machine's processes. */
+const WITH_CLOSE_UP = ["Deployment", "Pod", "Service"];
 
 export class Desk {
   readonly session: LabSession;
-  @tracked accessor shown: ReadonlySet<string>;
-  /** Whether any line has ended. */
-  @tracked accessor hasLines: boolean;
+  /** The rows of the objects that the lines have shown. The lab's own store only knows how customers fare. */
+  readonly known = new Store("viewer");
+  /** The lines that a tap has sent, until they end. */
+  @tracked accessor sent: string[] = [];
   /** Tap to build only offers the lines about this object. */
   @tracked accessor subject = "";
   /** The pieces of the command that's being built. They outlast a look at the picture. */
@@ -36,6 +43,8 @@ export class Desk {
   @tracked accessor lines: Line[];
   readonly diagnosis = new Diagnosis();
   readonly #outputs = new WeakMap<Command, string>();
+  readonly #sight = computed(() => new Sight(this.lines));
+  #changedAt = 0;
   #verdict: State["status"] = "unchecked";
 
   constructor(
@@ -46,13 +55,12 @@ export class Desk {
   ) {
     const { id, ws } = investigation.state.lab!;
     Object.assign(document.body.dataset, { lab: id, ws });
-    this.shown = new Set(lines.flatMap((line) => line.shown ?? []));
-    this.hasLines = lines.length > 0;
     this.lines = lines;
     const lab = new Lab(ws, { moved: (to) => this.session.follow(to), gone: () => location.reload() });
     this.session = new LabSession(id, lab, "nodes", {
       sent: (text, _, { lines: printed, session }) =>
         this.#record({ text, output: printed.map((each) => each.text).join("\n") }, [session]),
+      knownTable: (name) => namesIn(this.sight, name),
       listener: {
         typed: ignore,
         cleared: ignore,
@@ -61,17 +69,18 @@ export class Desk {
         ended: (command, hasFailed, text = "") => {
           if (command.isTyped) this.select(null);
           const line = { text: command.line, prompt: command.prompt, output: this.#collect(command, text) };
-          this.#record({ ...line, shown: [...command.shown].slice(0, limits.shown) }, command.orders);
-          const { rewound, opened_at: openedAt } = investigation.state;
-          const time = sinceAlert(lab.store.liveNow() + rewound, openedAt);
-          this.card?.take(command.line, { output: line.output, hasFailed, time });
-          // The picture can't show an error.
-          if (hasFailed && !this.card && !this.session.tools.shown) this.session.tools.show("terminal");
+          const shown = [...command.shown].slice(0, limits.shown);
+          const facts = Object.fromEntries(shown.filter(([, each]) => Object.keys(each).length));
+          this.#record({ ...line, facts, shown: shown.map(([id]) => id) }, command.orders);
+          this.sent = this.sent.filter((_, i) => i !== this.sent.indexOf(command.line));
+          this.card?.take(command.line, { output: line.output, hasFailed });
         },
       },
     });
     this.session.startSidePanel();
-    this.session.tools.shown = isTouchPhone() ? "" : "terminal";
+    // A learner who left the terminal open in their last lab finds it open here.
+    if (this.session.tools.shown !== "terminal") this.session.tools.shown = "";
+    this.#followSight();
     if (investigation.state.phase !== "open") return;
     // The lab may have changes whose lines never arrived.
     investigation.act("check");
@@ -80,6 +89,18 @@ export class Desk {
 
   get lab(): Lab {
     return this.session.lab;
+  }
+
+  get sight(): Sight {
+    return this.#sight.value;
+  }
+
+  /** When the learner last changed the cluster. Until it's checked, even a line that only looks counts as a change. */
+  get changedAt(): number {
+    const last = this.investigation.state.own_changes.at(-1);
+    if (this.status !== "checking" && !this.investigation.isWaiting)
+      this.#changedAt = last ? last.at + last.rewound : 0;
+    return this.#changedAt;
   }
 
   get status(): State["status"] {
@@ -97,23 +118,36 @@ export class Desk {
     for (const line of lines) await this.session.tools.run(line);
   }
 
-  /** Run a line whose result the picture shows. */
-  uncover(line: string): void {
-    if (!isTouchPhone()) return void this.run(line);
-    this.select(null);
-    this.#send(line);
+  toggleTerminal(): void {
+    const { tools } = this.session;
+    if (tools.shown === "terminal") return tools.show(this.card && phone.matches ? "card" : "");
+    tools.choose("terminal", true);
+    tools.terminal?.screen.showLatest();
   }
 
-  /** Open an object's card, which runs its command, or close the card with null. */
+  /** Light a dark part, or open something that's lit. While the question is open, that's the answer. */
+  tap(target: Selection | null): void {
+    if (target?.kind === DARK) return void this.look(COMMANDS[target.key as Part]);
+    if (target && target.kind !== "Users" && this.session.panel === "question") return this.diagnosis.point(target);
+    this.select(target);
+  }
+
+  /** Open an object's card, which runs its commands, or close the card with null. */
   select(object: Selection | null): void {
-    const { store } = this.lab;
+    const { known, sight, lab } = this;
     const { tools } = this.session;
-    const content = object && cardOf(object, Object.values(store.table("pod")), this.alert.routes);
-    store.select(object?.kind ?? null, object?.key);
-    this.card = content && new OpenCard(object, content, (line) => this.#send(line));
-    this.card?.refresh();
-    if (object) tools.choose(phone.matches ? "card" : "terminal", true);
-    else if (tools.shown === "card") tools.show("");
+    const content = object && cardOf(object, () => Object.values(known.table("pod")), this.alert.routes);
+    const listedAt = this.lines.findLast(({ text }) => text === COMMANDS.pods)?.at ?? -Infinity;
+    const now = lab.store.liveNow() + this.investigation.state.rewound;
+    const hasPods = listedAt >= Math.max(this.changedAt, now - RELIST_MS) && sight.listedAt("Pod") !== undefined;
+    batch(() => {
+      this.card = content && new OpenCard(object, content, (line) => this.look(line));
+      this.card?.refresh(hasPods ? [COMMANDS.pods] : []);
+      known.closeUp = null;
+      known.select(object?.kind ?? null, object?.key);
+    });
+    if (object && (phone.matches || tools.shown !== "terminal")) tools.show("card");
+    else if (!object && tools.shown === "card") tools.show("");
   }
 
   /** Skip a minute. The card closes, because its facts would be out of date. */
@@ -153,8 +187,28 @@ export class Desk {
   }
 
   /** Run a line without opening the terminal, or waiting for a prompt that is in use. */
-  async #send(line: string): Promise<void> {
+  async look(line: string): Promise<void> {
+    this.sent = [...this.sent, line];
     (await this.session.tools.loadTerminal()).run(line, true);
+  }
+
+  /** Keep the known rows current. The camera moves in once a card's commands have ended, and leaving closes the card. */
+  #followSight(): void {
+    const { known } = this;
+    effect(() => {
+      const tables = { ...tablesOf(this.sight), settings: { lab: this.lab.store.settings } };
+      untracked(() => known.show(0, tables));
+    });
+    let opened: OpenCard | null = null;
+    effect(() => {
+      const { card } = this;
+      const isKnown =
+        card && WITH_CLOSE_UP.includes(card.object.kind) && this.sight.find(card.object.kind, card.object.key);
+      if (!known.closeUp && opened && opened === card) untracked(() => this.select(null));
+      if (!isKnown || opened === card || this.sent.length || !closeUpOf(known, card.object)) return;
+      opened = card;
+      untracked(() => known.openCloseUp(card.object));
+    });
   }
 
   async #resume(lines: Line[]): Promise<void> {
@@ -165,12 +219,8 @@ export class Desk {
     }
   }
 
-  /** Uncover what a command has shown so far, and return all of its output. */
+  /** Return all of a command's output so far. */
   #collect(command: Command, text: string): string {
-    const { live } = this.lab.store;
-    const printout = { text: command.line, output: text, shown: command.shown };
-    for (const id of readFacts({ table: (name) => live[name] ?? {} }, this.shown, printout)) command.shown.add(id);
-    if ([...command.shown].some((id) => !this.shown.has(id))) this.shown = new Set([...this.shown, ...command.shown]);
     const output = (this.#outputs.get(command) ?? "") + (text && text.replace(/\n?$/, "\n"));
     this.#outputs.set(command, output.slice(0, this.limits.output));
     return this.#outputs.get(command)!;
@@ -179,11 +229,10 @@ export class Desk {
   async #record(line: Omit<Line, "key" | "at">, commands: string[]): Promise<void> {
     const place = { key: newId(), lab: this.session.id, at: Math.round(this.lab.store.liveNow()) };
     const changes = commands.length && 1;
-    this.hasLines = true;
     this.unsentChanges += changes;
     const text = line.text.slice(0, this.limits.text).toWellFormed();
     const output = line.output.slice(0, this.limits.output).toWellFormed();
-    this.lines = [...this.lines, { ...line, ...place, text, output }];
+    this.lines = [...this.lines, { ...line, ...place, text, output, at: place.at + this.investigation.state.rewound }];
     await this.investigation.act("record", { ...line, ...place, text, output, commands });
     this.unsentChanges -= changes;
   }

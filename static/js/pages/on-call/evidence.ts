@@ -78,7 +78,7 @@ function readRows(output: string, fields: CardFact["fields"] = []): string[] {
 export function listFacts(lines: Line[], object: string): SeenFact[] {
   const found = new Map<string, SeenFact>();
   for (const id of new Set([object, ...listShown(lines).filter((each) => isKin(each, object))])) {
-    const card = cardOf(selectionOf(id), [], []);
+    const card = cardOf(selectionOf(id), () => [], []);
     for (const { name, line = card.lines[0], fields, read } of card.facts)
       for (const { key, text, output, at } of lines) {
         if (text !== line || !output.trim() || /^Error from server/.test(output)) continue;
@@ -93,7 +93,7 @@ export function listFacts(lines: Line[], object: string): SeenFact[] {
 /** Return the lines of an object's card that haven't run, each with its fact's name unless it's the card's own. */
 export function listUnseen(lines: Line[], object: string): { name?: string; line: string }[] {
   const { kind, key } = selectionOf(object);
-  const card = cardOf({ kind, key }, [], []);
+  const card = cardOf({ kind, key }, () => [], []);
   const own = kind === "Helm" ? `helm get values ${card.title}` : card.lines[0];
   const facts = card.facts.flatMap(({ name, line }) => (line ? { name, line } : []));
   return [{ line: own }, ...facts].filter(({ line }) => !lines.some(({ text }) => text === line));

@@ -5,6 +5,7 @@ import { sentence } from "../../cluster/sentence.tsx";
 import { t } from "../../words.js";
 import type { Desk } from "./desk.ts";
 import type { Monitor } from "./monitor.ts";
+import { COMMANDS } from "./night/parts.ts";
 import styles from "./on-call.module.css";
 
 /** Return whether the symptom is gone right now. The graph can't tell by itself, because the wrong app may be responding. */
@@ -14,13 +15,20 @@ export function hasRecovered(desk: Desk, monitor: Monitor): boolean {
   return monitor.wasHurtingAtAlert || desk.lab.store.now() >= recoversAt;
 }
 
+/** The first two taps teach the picture. */
+function invite({ lines, card }: Desk): string {
+  if (!lines.length) return t("Tap the dark.");
+  const hasOnlyListed = lines.every(({ text }) => Object.values(COMMANDS).includes(text));
+  return hasOnlyListed && !card ? t("Now tap something that’s lit.") : "";
+}
+
 export function Headline({ desk, monitor }: { desk: Desk; monitor: Monitor }): VNode {
   const news = monitor.wasHurtingAtAlert ? t("Customers are being served again.") : t("The alert is over.");
   const recovery = hasRecovered(desk, monitor) && news;
   // An assigned alert's status says nothing.
   const isQuiet = monitor.wasHurtingAtAlert && !monitor.isHurtingNow && !desk.alert.assignment_url;
   const warning = isQuiet && desk.status === "firing" ? t("The errors have stopped, but this isn’t fixed yet.") : "";
-  const invitation = desk.hasLines ? warning : t("Select a part, or type in the terminal.");
+  const invitation = warning || invite(desk);
   return (
     <div id="alert" class={styles.headline} data-level={recovery ? "ok" : "bad"}>
       <p data-announce>

@@ -10,7 +10,7 @@ import { Buttons, PanelButton } from "../../workspace/inspector/buttons.tsx";
 import { CardFacts, type ShownFact } from "../../workspace/inspector/card-facts.tsx";
 import { InspectorContext } from "../../workspace/inspector/context.ts";
 import { Panel } from "../../workspace/inspector/panel.tsx";
-import { Fold, Note } from "../../workspace/inspector/parts.tsx";
+import { Note } from "../../workspace/inspector/parts.tsx";
 import type { CardFact, Step } from "./cards.ts";
 import type { Desk } from "./desk.ts";
 import styles from "./object-card.module.css";
@@ -25,19 +25,19 @@ const RESULT_ROWS = 3;
 /** Pods often become ready one just after another. */
 const SETTLE_MS = 1_500;
 
-/** A change takes a while to work, so the card reads its facts again when its object's health has moved. */
+/** A change takes a while to work, so the card reads its facts again when the customers' fortunes have moved. */
 function useUpdates({ lab: { store } }: Desk, card: OpenCard): void {
-  const { kind, key } = card.object;
-  const health =
-    { Service: store.table("service")[key]?.endpoints?.length, Node: store.table("node")[key]?.ready }[kind] ??
-    store.table("workload")[key.replace("/", `/${kind}/`)]?.ready;
+  const failing = Object.values(store.table("route")).filter(({ failed }) => Object.keys(failed).length).length;
   const hasChanged = useRef(false);
   hasChanged.current ||= Boolean(card.step?.changesLab);
+  const previous = useRef(failing);
   useEffect(() => {
-    if (!hasChanged.current) return undefined;
+    const hasMoved = previous.current !== failing;
+    previous.current = failing;
+    if (!hasChanged.current || !hasMoved) return undefined;
     const timer = setTimeout(() => card.update(), SETTLE_MS);
     return () => clearTimeout(timer);
-  }, [health]);
+  }, [failing]);
 }
 
 export function ObjectCard({ desk, card }: { desk: Desk; card: OpenCard }): VNode {
@@ -118,7 +118,7 @@ export function ObjectCard({ desk, card }: { desk: Desk; card: OpenCard }): VNod
               {choices.length ? <Buttons>{choices.map(button)}</Buttons> : t("There’s no earlier revision.")}
             </div>
           )}
-          {phone.matches && result && !choices && (
+          {result && !choices && (
             <div key={result} ref={reveal} class={styles.outcome}>
               <samp class={styles.result} data-failed={result.hasFailed || undefined} data-announce>
                 {lastRows(result.output, RESULT_ROWS) || t("done")}
@@ -126,7 +126,6 @@ export function ObjectCard({ desk, card }: { desk: Desk; card: OpenCard }): VNod
               {isUndoable && <PanelButton onClick={() => desk.undo()}>{t("Undo this")}</PanelButton>}
             </div>
           )}
-          {phone.matches && <Sources card={card} />}
         </Panel>
       </InspectorContext.Provider>
     </div>
@@ -134,12 +133,3 @@ export function ObjectCard({ desk, card }: { desk: Desk; card: OpenCard }): VNod
 }
 
 const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: "nearest" });
-
-/** The commands behind the card, each with its whole output. A wider screen has the terminal below the card. */
-function Sources({ card: { readings, content } }: { card: OpenCard }): VNode[] {
-  return Object.entries(readings).map(([line, reading]) => (
-    <Fold key={line} name="output" title={<code>{line}</code>} aside={reading?.time} isUrgent={!content.facts.length}>
-      <pre tabIndex={0}>{reading?.output}</pre>
-    </Fold>
-  ));
-}

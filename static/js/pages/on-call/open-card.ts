@@ -18,21 +18,26 @@ export class OpenCard {
     private readonly send: (line: string) => void,
   ) {}
 
+  /** The main line runs last, so that its result stays on screen. */
+  get #lines(): string[] {
+    return this.content.lines.toReversed();
+  }
+
   /** Run the lines that show facts. */
   look(...lines: string[]): void {
     this.readings = { ...this.readings, ...Object.fromEntries(lines.map((line) => [line, null])) };
     for (const line of lines) this.send(line);
   }
 
-  /** Forget every fact, and run the card's own lines again. */
-  refresh(): void {
+  /** Forget every fact, and run the card's own lines again, but for some that have just run. */
+  refresh(skipped: string[] = []): void {
     this.readings = this.step ? { [this.step.line]: this.readings[this.step.line] } : {};
-    this.look(...this.content.lines);
+    this.look(...this.#lines.filter((line) => !skipped.includes(line)));
   }
 
   /** Run the card's own lines again, and keep their facts meanwhile. */
   update(): void {
-    for (const line of this.content.lines) {
+    for (const line of this.#lines) {
       this.#outdated.add(line);
       this.send(line);
     }

@@ -47,13 +47,15 @@ export function Builder({ desk, alert }: { desk: Desk; alert: Alert }): VNode {
 export function Hints({ desk }: { desk: Desk }): VNode {
   const { investigation } = desk;
   const { taken, allowed, start, evidence, repair } = investigation.state.hints;
-  const offers = [t("Uncover the picture"), t("Point at the evidence"), t("Show the repair")];
+  const offers = [t("Show where to look"), t("Point at the evidence"), t("Show the repair")];
   const offer = offers.slice(0, allowed)[taken];
   const { can_undo: hasChanged } = investigation.state;
   const repairLabel = hasChanged ? t("Undo my changes and run the repair") : t("Run the repair");
   function run(lines: string[], startsOver: boolean): void {
     if (startsOver) desk.undo(true);
-    desk.run(...lines);
+    // The first hint's line lights the picture, and the others' output has to be read.
+    if (taken === 1) for (const line of lines) desk.look(line);
+    else desk.run(...lines);
   }
   const advice = ({ text, lines }: Advice, label: string, startsOver = false) => (
     <>
@@ -72,13 +74,7 @@ export function Hints({ desk }: { desk: Desk }): VNode {
       {allowed === 1 && <p>{t("This assignment allows one hint.")}</p>}
       {taken === 1 &&
         start &&
-        advice(
-          {
-            ...start,
-            text: t("The picture is uncovered. Start with the {kind} objects.", { kind: kindName(start.kind) }),
-          },
-          t("Run"),
-        )}
+        advice({ ...start, text: t("Start with the {kind} objects.", { kind: kindName(start.kind) }) }, t("Run"))}
       {repair ? advice(repair, repairLabel, hasChanged) : evidence && advice(evidence, t("Run"))}
       {offer && (
         <Button key={taken} onClick={() => investigation.act("hint", { number: taken + 1 })}>

@@ -96,7 +96,6 @@ function Rows({ desk }: { desk: Desk }): VNode {
   const unseen = listUnseen(lines, object).filter(({ name }) => !facts.some((each) => each.name === name));
   const [about, others] = listLines(lines, object);
   const time = (at: number) => <time>{sinceAlert(at, desk.investigation.state.opened_at)}</time>;
-  const look = async (line: string) => (await desk.session.tools.loadTerminal()).run(line, true);
   return (
     <>
       <div class={styles.facts}>
@@ -108,7 +107,7 @@ function Rows({ desk }: { desk: Desk }): VNode {
           </Button>
         ))}
         {unseen.map(({ name, line }) => (
-          <Button key={line} title={line} onClick={() => look(line)}>
+          <Button key={line} title={line} onClick={() => desk.look(line)}>
             {name ? `${name}: ${t("Find out")}` : t("Look at {object}", { object: objectName(object) })}
           </Button>
         ))}

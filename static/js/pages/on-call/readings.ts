@@ -6,8 +6,6 @@ import { t } from "../../words.js";
 export interface Reading {
   output: string;
   hasFailed: boolean;
-  /** The time on the alert's clock. */
-  time: string;
 }
 
 const indentOf = (row: string): number => row.search(/\S/);

@@ -9,7 +9,6 @@ import { sendAndWait } from "../../core/requests.ts";
 import { phone } from "../../core/screen.ts";
 import { Button } from "../../ui/button.tsx";
 import { ClusterPicture } from "../../views/cluster-picture.tsx";
-import { cover } from "../../views/stage/covered/cover.tsx";
 import { WHOLE_LAB } from "../../views/stage/view.ts";
 import { number, stopwatch, t } from "../../words.js";
 import { Waiting } from "../../workspace/lab/areas.tsx";
@@ -69,11 +68,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
 
   const { picture } = replay;
   const time = sinceAlert(replay.line?.at ?? since, since);
-  // A phone only has room for the compact picture, which the learner already knows.
-  const covered = phone.matches ? cover("all", () => {}) : undefined;
-  // It can overflow, so the keyboard needs a way into it.
-  const select = covered && ((kind: string | null, key = "") => lab?.store.select(kind, key));
-  const stage = { setup: SETUP, hasCaption: false, watchedRoutes: monitor.routes, select, covered };
+  const stage = { setup: SETUP, hasCaption: false, watchedRoutes: monitor.routes };
   const graph = monitor.final && replay === own && (
     <RouteGraph monitor={monitor} state={investigation.state} now={monitor.final.until} cursor={picture?.at ?? since} />
   );
@@ -107,7 +102,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
       {replay === own ? <Verdicts review={review} /> : <h2>{t("Shortest way")}</h2>}
       {replay === own && <Times review={review} graph={monitor.final} />}
       {phone.matches && graph}
-      <Transcript replay={replay} since={since} store={lab?.store} />
+      <Transcript replay={replay} since={since} />
       <p id="summary" data-announce>
         {replay === own ? (
           <>

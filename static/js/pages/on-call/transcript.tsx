@@ -3,7 +3,6 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { sentence } from "../../cluster/sentence.tsx";
-import type { Tables } from "../../core/rows.ts";
 import { phone } from "../../core/screen.ts";
 import { t } from "../../words.js";
 import { buttonWords } from "./button-words.ts";
@@ -33,7 +32,7 @@ function clueRows(line: MarkedLine): string[] {
   return [...new Set(line.clues.map(([from, to]) => characters.slice(from, to).join("").replace(/\s+/g, " ")))];
 }
 
-export function Transcript({ replay, since, store }: { replay: Replay; since: number; store?: Tables }): VNode {
+export function Transcript({ replay, since }: { replay: Replay; since: number }): VNode {
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
     const selected = list.current!.querySelector("[data-selected]");
@@ -49,7 +48,7 @@ export function Transcript({ replay, since, store }: { replay: Replay; since: nu
       {replay.lines.map((line, index) => {
         const isSelected = index === replay.index;
         const quotes = clueRows(line).filter((row) => !quoted.has(row) && quoted.add(row));
-        const words = buttonWords(line.text, store);
+        const words = buttonWords(line.text);
         return (
           <li key={line.key} data-selected={isSelected || undefined} data-undone={line.is_undone || undefined}>
             <button type="button" aria-expanded={isSelected} onClick={() => replay.seek(index)}>

@@ -16,6 +16,19 @@ export interface Alert {
   commands: string[];
 }
 
+/** What a line has printed about an object. simulation/kubectl/printed_facts.py explains each field. */
+export interface Facts
+  extends
+    Partial<Record<"status" | "workload" | "node" | "ip", string>>,
+    Partial<Record<"ready" | "wanted" | "restarts" | "endpoints", number>>,
+    Partial<Record<"is_cordoned" | "is_disk_full" | "is_reachable", boolean>>,
+    Partial<Record<"addresses" | "stopped", string[]>> {
+  labels?: Record<string, string>;
+  containers?: [name: string, image: string][];
+  ports?: (number | string)[];
+  rules?: [host: string, path: string, service: string][];
+}
+
 export interface Line {
   key: string;
   at: number;
@@ -23,6 +36,8 @@ export interface Line {
   text: string;
   output: string;
   shown?: string[];
+  /** By the ID of a shown object. */
+  facts?: Record<string, Facts>;
   is_undone?: boolean;
 }
 

@@ -1,12 +1,10 @@
-// The screen of an open alert: the covered picture, the terminal and its tabs, and the status.
+// The screen of an open alert: the shop at night, the terminal and its tabs, and the status.
 
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { phone } from "../../core/screen.ts";
 import { Live } from "../../core/signals.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { ClusterPicture } from "../../views/cluster-picture.tsx";
-import { cover } from "../../views/stage/covered/cover.tsx";
 import { t } from "../../words.js";
 import { Waiting } from "../../workspace/lab/areas.tsx";
 import { type ToolArea, Workspace } from "../../workspace/workspace.tsx";
@@ -16,10 +14,13 @@ import type { Desk } from "./desk.ts";
 import { RouteGraph } from "./graph.tsx";
 import { Headline, hasRecovered } from "./headline.tsx";
 import type { Monitor } from "./monitor.ts";
+import nightStyles from "./night/night.module.css";
+import { NightPicture } from "./night/night.tsx";
 import { ObjectCard } from "./object-card.tsx";
 import styles from "./on-call.module.css";
 import { Builder, Hints } from "./panels.tsx";
 import { Question, Submit } from "./question.tsx";
+import { Result } from "./result.tsx";
 import type { Alert } from "./types.ts";
 
 interface Props {
@@ -33,29 +34,15 @@ export function Working({
   monitor,
   isProjected,
 }: Props & { monitor: Monitor; isProjected: boolean }): VNode {
-  const { lab, investigation } = desk;
+  const { lab } = desk;
   useEffect(() => monitor.follow(lab.store), []);
-  const stage = {
-    covered: cover(investigation.state.hints.taken ? "all" : desk.shown, (line) => desk.uncover(line)),
-    watchedRoutes: monitor.routes,
-    hasCaption: false,
-    select: (kind: string | null, key = "") => desk.select(kind ? { kind, key } : null),
-  };
   const content = (
-    <>
+    <div class={nightStyles.night} data-theme="dark">
       <Headline desk={desk} monitor={monitor} />
       <LiveGraph desk={desk} monitor={monitor} />
-      <div data-fills>
-        <ClusterPicture
-          lab={lab}
-          actions={null}
-          view="nodes"
-          explains={false}
-          isProjected={isProjected}
-          stage={stage}
-        />
-      </div>
-    </>
+      <NightPicture desk={desk} routes={monitor.routes} isProjected={isProjected} />
+      <Result desk={desk} />
+    </div>
   );
   return (
     <Workspace
@@ -96,7 +83,7 @@ function toolsOf({ desk, alert }: Props): ToolArea {
   const [terminal, editor, ...others] = area.panels;
   const content = (
     <>
-      {!phone.matches && card}
+      {!phone.matches && shown === "terminal" && card}
       {desk.status === "firing" && hints.clues.length > 0 && (
         <ul id="clues" class={styles.clues} aria-label={t("Clue")}>
           {hints.clues.map((clue) => (
@@ -113,6 +100,7 @@ function toolsOf({ desk, alert }: Props): ToolArea {
   );
   return {
     ...area,
+    closesItself: shown === "card",
     buttons: phone.matches && shown && (
       <IconButton
         icon="expand"
@@ -137,7 +125,7 @@ function Footer({ desk, monitor }: { desk: Desk; monitor: Monitor }): VNode {
   const opens = (id: string) => ({
     "data-opens": id,
     "aria-expanded": session.panel === id,
-    onClick: () => session.tools.show(session.panel !== id ? id : phone.matches ? "" : "terminal"),
+    onClick: () => session.tools.show(session.panel !== id ? id : ""),
   });
   return (
     <section id="controls" class={styles.footer} aria-label={t("On call")}>
@@ -149,7 +137,6 @@ function Footer({ desk, monitor }: { desk: Desk; monitor: Monitor }): VNode {
       </Button>
       {state.can_undo && <Button onClick={() => desk.undo()}>{t("Undo")}</Button>}
       {state.hints.allowed !== 0 && <Button {...opens("hints")}>{t("Hint")}</Button>}
-      {!session.panel && <Button {...opens("terminal")}>{t("Terminal")}</Button>}
       {isAnswering && phone.matches ? (
         <Submit desk={desk} />
       ) : (

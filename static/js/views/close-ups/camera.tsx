@@ -10,7 +10,7 @@ import { closeUpOf } from "./subjects.ts";
 /** These need Escape for themselves. */
 const TAKES_ESCAPE = "input:not([type=radio]), textarea, select, dialog, #terminal, #editor, details[open]";
 
-export type Access = Pick<FigureView, "actions" | "explains" | "hasLevers" | "isRunning"> & {
+export type Access = Pick<FigureView, "actions" | "explains" | "hasLevers" | "hasCaption" | "isRunning"> & {
   light?: string[];
   /** A projector shows what the instructor opened, so it has no way back of its own. */
   isFollowing?: boolean;

@@ -61,7 +61,7 @@ export function DeploymentBoard({ census, gap, color, shows, open }: Props): VNo
         <Thing object={["Deployment", `${row.ns}/${name}`]} names={[]} class={styles.title}>
           <span>{t("Deployment")}</span> <b>{name}</b>
         </Thing>
-        {open && (
+        {open && explains && (
           <Thing
             class={styles.link}
             onSelect={() => open({ kind: "HorizontalPodAutoscaler", key: `${row.ns}/${autoscaler?.name ?? name}` })}
@@ -97,7 +97,12 @@ export function DeploymentBoard({ census, gap, color, shows, open }: Props): VNo
       </div>
       <div class={styles.desk}>
         <Stop end="alley" class={styles.alley} />
-        <Stamp images={row.images} isDetailed={shows.details} pressedFor={gap?.made[0]} open={open} />
+        <Stamp
+          images={row.images}
+          isDetailed={shows.details}
+          pressedFor={gap?.made[0]}
+          open={explains ? open : undefined}
+        />
         <div>
           {app && shows.replicaSets && <ReplicaSets census={census} app={app} showsNames={shows.details} />}
           {app && shows.rollout && <Rollout app={app} />}

@@ -203,7 +203,7 @@ function Stall({ stack, census, showsSuffix, hasPlate, isMade }: StallProps): VN
         count={stack.length}
         aria-label={actions?.actionName?.(pod.key, `${pod.app} ${text}`) ?? `${text}, ${describePod(pod, pod.state)}`}
       />
-      {(hasPlate || !isOwn) && (
+      {((hasPlate && pod.image) || !isOwn) && (
         <code data-current={(isOwn && !showsSuffix && !pod.isOld && pod.image === census.row?.images[0]) || undefined}>
           {text}
           {isOwn && store.hasDetails && !showsSuffix && suffix && <span> {suffix}</span>}

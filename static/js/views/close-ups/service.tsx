@@ -130,7 +130,7 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
         <Sign service={key} color={color} shows={shows} />
         <Stop end="fork" class={styles.fork} />
         <div class={styles.outcome}>
-          {!call && !isOutside && (
+          {!call && !isOutside && (explains || health.level) && (
             <Thing object={["Users", ""]} level={health.level as Level}>
               <b>{health.text}</b>
             </Thing>

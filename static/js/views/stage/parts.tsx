@@ -36,6 +36,7 @@ export const thingProps = (view: View, thing: Thing) => ({
   ...selectProps(view, thing),
   ...highlightProps(view, thing.names),
   isSelected: isSelected(view, thing),
+  "data-light": thing.light,
 });
 
 /** A click that reaches the background clears the selection. */

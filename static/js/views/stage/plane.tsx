@@ -87,7 +87,7 @@ export function Slots({ id, slots }: { id?: string; slots: Workload["slots"] }):
   );
 }
 
-export function WorkloadView({ view, workload }: { view: View; workload: Workload }): VNode {
+function WorkloadView({ view, workload }: { view: View; workload: Workload }): VNode {
   const { controls } = view;
   const {
     key,
@@ -106,6 +106,7 @@ export function WorkloadView({ view, workload }: { view: View; workload: Workloa
       style={{ "--app": color }}
       data-card={key}
       data-workload={row.name}
+      data-light={workload.light}
     >
       <Box {...body} label={body.onSelect && body.label} class={styles.body}>
         <Lines view={view} lines={[title]} />

@@ -31,6 +31,7 @@ export function Pods({ view, blocks, capacity, before, after }: Props): VNode {
       : [
           block.name,
           block.status,
+          block.light,
           block.version,
           block.badge && textAt(block.badge, 0),
           block.marks,

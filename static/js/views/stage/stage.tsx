@@ -29,6 +29,8 @@ export interface StageProps extends View {
   /** Whether it's a picture in some text, which no panel ever shrinks. */
   isStill?: boolean;
   id?: string;
+  /** Replaces the lab's own scene. */
+  scene?: Scene;
   /** Drawn above the workers. */
   children?: ComponentChildren;
 }
@@ -56,7 +58,7 @@ const contentsOf = (scene: Scene): string =>
 export function Stage(view: StageProps): VNode {
   const { store, size, controls, isProjected } = view;
   const root = useRef<HTMLDivElement>(null);
-  const scene = buildScene(view);
+  const scene = view.scene ?? buildScene(view);
   const { traffic, plane, caption } = scene;
   const display = isProjected ? "projector" : laptop.matches && !view.isStill ? "laptop" : "other";
   const arrangement = arrange(scene, size, display, prefersPlainPicture.value || Boolean(store.hasDetails));

@@ -58,15 +58,7 @@ export function TrafficView({
 const MOODS = { "": "idle", ok: "happy", warn: "waiting", bad: "angry" } as const;
 
 /** Where no requests are drawn, one customer stands for them all. */
-export function CustomersView({
-  view,
-  customers,
-  isPlain,
-}: {
-  view: View;
-  customers: Customers;
-  isPlain?: boolean;
-}): VNode {
+function CustomersView({ view, customers, isPlain }: { view: View; customers: Customers; isPlain?: boolean }): VNode {
   const { rps, level = "" } = customers;
   const n =
     isPlain !== undefined &&
@@ -95,7 +87,7 @@ export function CustomersView({
   );
 }
 
-export function IngressView({ view, ingress }: { view: View; ingress: Hop }): VNode {
+function IngressView({ view, ingress }: { view: View; ingress: Hop }): VNode {
   return (
     <Box
       {...thingProps(view, ingress)}
@@ -104,7 +96,9 @@ export function IngressView({ view, ingress }: { view: View; ingress: Hop }): VN
       data-level={ingress.level || undefined}
       title={ingress.name}
       // On a phone, its label would push the power buttons down for the few seconds that one controller fails.
-      data-quiet={ingress.badge?.term !== "no-controller" && !ingress.details.length ? "" : undefined}
+      data-quiet={
+        ingress.badge?.term !== "no-controller" && !ingress.details.length && ingress.light !== "dark" ? "" : undefined
+      }
     >
       <span data-end={ingress.key}>
         <Awning />

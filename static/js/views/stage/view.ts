@@ -1,9 +1,8 @@
 // What the stage is given: a lab, the layers to draw, and what the viewer may do.
 
-import type { ComponentChildren, VNode } from "preact";
+import type { ComponentChildren } from "preact";
 import type { Beat } from "../../core/beats.ts";
 import type { Tables, Verdicts } from "../../core/rows.ts";
-import type { Size } from "./arrangement.ts";
 import type { Caption, Card } from "./model/scene.ts";
 
 export interface Target {
@@ -151,14 +150,6 @@ export const WHOLE_LAB: Setup = {
   ],
 };
 
-/** A picture that only shows what the viewer has looked at. covered/cover.tsx builds it, so that other pages don't load its code. */
-export interface Covered {
-  /** IDs such as "Pod/default/web-0" and "Node/worker-1". "Machine/worker-1" adds what's really true of that machine. */
-  shown: ReadonlySet<string> | "all";
-  run(line: string): void;
-  draw(view: View & { covered: Covered; size: Size; id?: string }): VNode;
-}
-
 export interface View {
   store: PictureStore;
   setup: Setup;
@@ -197,7 +188,6 @@ export interface View {
   isProjected?: boolean;
   /** The node that an instructor is pointing at. */
   pointedAt?: string;
-  covered?: Covered;
   /** While one of these routes fails, such as "shop.local/pay", the customers' card is about it. */
   watchedRoutes?: string[];
 }

@@ -75,7 +75,7 @@ export function Workers({ view, scene, arrangement, children }: Props): VNode {
   );
 }
 
-export function Worker({
+function Worker({
   view,
   row,
   isSized,
@@ -88,7 +88,7 @@ export function Worker({
   longest: number;
   hasWalkway?: boolean;
 }): VNode {
-  const { key, look, blocks, notes, countdown, figures, capacity } = row;
+  const { key, name = key, look, light, blocks, notes, countdown, figures, capacity } = row;
   const title = selectProps(view, row);
   const onSelect = look === "spare" ? undefined : title.onSelect;
   // Buttons can't be nested, so the name is the button and the rest of the card only takes clicks.
@@ -125,11 +125,15 @@ export function Worker({
       class={styles.worker}
       style={{ "--share": isSized ? (capacity / longest).toFixed(3) : undefined }}
       role="group"
-      aria-label={key}
+      aria-label={name}
       onClick={onSelect && onClick}
       data-node={key}
       data-end={`worker ${key}`}
       data-look={look}
+      data-light={light}
+      // A floor that's lit at night looks as it does by day.
+      data-theme={light && light !== "dark" ? "light" : undefined}
+      data-office-dark={row.isOfficeDark || undefined}
       data-sized={isSized || undefined}
       data-over={row.isOver || undefined}
       data-member={row.isMember || undefined}
@@ -137,7 +141,7 @@ export function Worker({
       <header>
         <Power view={view} name={key} isShownOnly={row.isMember} />
         <Box {...title} onSelect={onSelect} label={onSelect && title.label} class={styles.title}>
-          <b>{key}</b>{" "}
+          <b>{name}</b>{" "}
           {notes.length > 0 && (
             <em data-level={notes[0].level || undefined}>
               {notes.map(({ text, term }, i) => (

@@ -47,9 +47,20 @@ interface RemoteShell {
   from?: number;
 }
 
+/** On call, the objects that some output has shown, and what it has printed about each. */
+interface Sightings {
+  shown?: string[];
+  facts?: Record<string, object>;
+}
+
+function addSightings(command: Command, { shown = [], facts = {} }: Sightings): void {
+  for (const id of shown) command.shown.set(id, { ...command.shown.get(id), ...facts[id] });
+}
+
 /** See `handle_line` in simulation/lab/terminal_input.py. */
 interface LineResponse
   extends
+    Sightings,
     Partial<Record<"waits" | "records" | "behind" | "needs_success", boolean>>,
     Partial<
       Record<"before" | "stdout" | "stderr" | "more" | "delimiter" | "opens" | "editor_line" | "folder", string>
@@ -58,17 +69,15 @@ interface LineResponse
   argv: string[];
   messages: EngineMessage[];
   orders?: object[];
-  shown?: string[];
   edit?: { kind: string; key: string };
   enters?: RemoteShell;
 }
 
-interface SessionResponse extends Progress {
+interface SessionResponse extends Progress, Sightings {
   started: number;
   folder?: string;
   attached?: boolean;
   handles_interrupt?: boolean;
-  shown?: string[];
   enters?: RemoteShell;
   messages?: EngineMessage[];
 }
@@ -82,8 +91,8 @@ export interface Command {
   output: { stdout: string; stderr: string };
   /** The IDs of the commands that it sent to the lab. */
   orders: string[];
-  /** On call, the objects that its output has named. */
-  shown: Set<string>;
+  /** On call, the objects that its output has named, each with its facts. */
+  shown: Map<string, object>;
   /** Whether a control ran it without printing it. */
   isSilent: boolean;
   isTyped: boolean;
@@ -299,7 +308,7 @@ export class Shell {
       since: performance.now(),
       output: { stdout: "", stderr: "" },
       orders: [],
-      shown: new Set(),
+      shown: new Map(),
       isSilent: echo === null,
       isTyped,
     };
@@ -378,7 +387,7 @@ export class Shell {
     // A session also applies what the requests log and store. If the lab refuses it, the response is still valid.
     const recording = response.records && host.mayCommand && (await startSession().catch(() => ""));
     if (recording) return Boolean((this.#status = await this.#follow(command, recording)));
-    for (const id of response.shown ?? []) command.shown.add(id);
+    addSightings(command, response);
     this.#print(command, response.before || undefined, "error", messages);
     this.#print(command, response.stdout || undefined, undefined, messages);
     // It starts with what to try first, and is taller than most terminals here.
@@ -419,7 +428,7 @@ export class Shell {
     // Ctrl-C may have come before the session had an id.
     if (this.running !== command) return void this.#cancel(session);
     for await (const response of this.host.lab.follow<SessionResponse>(session, command.turn, from)) {
-      for (const id of response.shown ?? []) command.shown.add(id);
+      addSightings(command, response);
       for (const { text, stream } of response.lines)
         this.#print(command, text, stream === "stderr" ? "error" : undefined, response.messages);
       command.from = response.next;

@@ -36,7 +36,7 @@ interface Props {
 }
 
 export function Frame({ claim, level, spoken, part, lever, children }: Props): VNode {
-  const { close } = useView();
+  const { close, hasCaption = true } = useView();
   const room = useRef<HTMLDivElement>(null);
   const frame = useRef<HTMLElement>(null);
   useSize(room);
@@ -58,7 +58,7 @@ export function Frame({ claim, level, spoken, part, lever, children }: Props): V
       <div>
         <header data-empty={isSpokenOnly || undefined}>
           <p class={isSpokenOnly ? "unseen" : undefined} data-announce data-claim data-level={level || undefined}>
-            {claim}
+            {hasCaption && claim}
           </p>
           {close && (
             <button type="button" aria-label={t("Back to the shop")} onClick={close} data-back>

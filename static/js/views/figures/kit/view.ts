@@ -29,6 +29,8 @@ export interface FigureView {
   light: string[];
   /** Whether a close-up may change the lab. In a lesson, the figure's `lever` argument allows that. */
   hasLevers?: boolean;
+  /** False leaves out a close-up's sentence, where the page has its own. */
+  hasCaption?: boolean;
   /** Whether time is passing on screen, if the store can't tell. */
   isRunning?: boolean;
   /** Leads from a close-up back to the shop. */

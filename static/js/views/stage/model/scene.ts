@@ -23,6 +23,9 @@ export interface Span {
   names?: string[];
 }
 
+/** At night, how recently a command has shown a thing. A "dark" one is a silhouette. */
+export type Light = "bright" | "dim" | "faint" | "dark";
+
 /** What everything on the stage has in common. */
 export interface Thing {
   key: string;
@@ -36,6 +39,7 @@ export interface Thing {
   term?: string;
   level?: Level;
   color?: string;
+  light?: Light;
 }
 
 /** A few lines about one subject in the control plane. */
@@ -110,7 +114,11 @@ export interface Countdown {
 
 /** A machine that runs things. */
 export interface Row extends Thing {
-  look: "ok" | "off" | "broken" | "cordoned" | "booting" | "spare" | "unlisted" | "unreachable";
+  look: "ok" | "off" | "broken" | "cordoned" | "booting" | "spare";
+  /** Replaces its key on the office. */
+  name?: string;
+  /** At night, its pods have been seen, but not the node itself. */
+  isOfficeDark?: boolean;
   zone: string;
   capacity: number;
   /** What's reserved, but isn't drawn as blocks. */
