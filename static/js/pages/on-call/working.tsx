@@ -125,7 +125,12 @@ function Footer({ desk, monitor }: { desk: Desk; monitor: Monitor }): VNode {
   const opens = (id: string) => ({
     "data-opens": id,
     "aria-expanded": session.panel === id,
-    onClick: () => session.tools.show(session.panel !== id ? id : ""),
+    onClick() {
+      const isOpening = session.panel !== id;
+      // The answer is pointed at in the whole shop.
+      if (id === "question") desk.select(null);
+      session.tools.show(isOpening ? id : "");
+    },
   });
   return (
     <section id="controls" class={styles.footer} aria-label={t("On call")}>

@@ -215,6 +215,8 @@ export function buildNight(night: Night): Scene {
   const { sight, store, routes } = night;
   const rates = totalOf(Object.values(ratesByService(store)));
   const customers = customersOf({ store, setup: { layers: [] }, explains: false, watchedRoutes: routes }, rates);
+  // The monitoring only counts errors. A page from the wrong app has none.
+  if (customers.level === "ok") customers.lines[1] = [{ text: t("No errors"), level: "ok" }];
   const painter = new Painter(night);
   const services = painter.services();
   const pods = sight.all("Pod").filter(isNotable);
