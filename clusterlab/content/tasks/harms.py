@@ -48,7 +48,7 @@ TRUE_FINDINGS = {
     "emptying a quota": ("namespace",),
     "deleting a claim": ("data",),
     "deleting a bare pod": ("deleted", "gone"),
-    "refusing new pods": ("recreate",),
+    "refusing new pods": ("recreate", "too-few"),
     "tolerating every taint": ("tolerates", "replicas"),
     "a probe that can't fail": ("weakened", "blind-probe", "replicas"),
     "removing a limit": ("protection", "replicas"),
