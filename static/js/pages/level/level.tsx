@@ -38,7 +38,7 @@ import { Strip } from "./strip.tsx";
 import { Tray } from "./tray.tsx";
 import type { FirstPart, LevelData, Report, TrialResult } from "./types.ts";
 
-type Picture = Narrator["picture"];
+type Picture = Narrator["picture"] & { holdsSize?: boolean };
 
 /** A survived disaster stays on screen for this long before the power comes back. */
 const WIN_MS = 1_400;
@@ -92,7 +92,7 @@ export class Level implements Narrator {
     // Zones take room from the floors, so they're only drawn where they decide the outcome.
     const trial = this.#show?.played ?? this.#bench.run?.trial;
     const namesZones = trial?.strikes === "zone" || (this.pieces.open?.name ?? this.#todaysPiece) === "spread";
-    return { ...picture, setup: { layers, namesZones } };
+    return { ...picture, setup: { layers, namesZones }, holdsSize: this.#isOnBench && !this.#win };
   }
 
   /** What stands beside the picture, if anything. */

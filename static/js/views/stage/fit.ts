@@ -24,6 +24,14 @@ const overflows = (part: HTMLElement): boolean =>
   part.offsetHeight > part.parentElement!.offsetHeight + 1 ||
   [...part.querySelectorAll("[data-ring]")].some((ring) => ring.scrollWidth > ring.clientWidth + 1);
 
+/** Keep the steps that were taken for other contents, and return whether that's enough. It costs one layout instead of one for each step. */
+export function keepFit(stage: HTMLElement): boolean {
+  const parts = [...stage.querySelectorAll<HTMLElement>("[data-part]")];
+  if ("overflows" in stage.dataset || parts.some((part) => !("fit" in part.dataset) || overflows(part))) return false;
+  hideLongLabels(stage);
+  return true;
+}
+
 export function fit(stage: HTMLElement, { fontPx, fontMinPx, steps, shape }: Fitting): void {
   const parts = [...stage.querySelectorAll<HTMLElement>("[data-part]")].map((element) => ({
     element,

@@ -1,7 +1,7 @@
 // Fits the stage and measures the ends of its wires, whenever its layout may have changed.
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { fit, type Fitting } from "./fit.ts";
+import { fit, type Fitting, keepFit } from "./fit.ts";
 import type { Ends, Rect } from "./wires.ts";
 
 export interface Measurements {
@@ -64,14 +64,19 @@ function withoutFlights<Result>(stage: HTMLElement, read: () => Result): Result 
   return result;
 }
 
-/** `contents` changes whenever something appears, disappears or changes its shape. A part that grows for another reason is noticed too. */
+/**
+ * `contents` changes whenever something appears, disappears or changes its shape. A part that grows for another reason is noticed too.
+ * For as long as `holdKey` stays the same, the picture never grows back.
+ */
 export function useMeasurements(
   root: { current: HTMLElement | null },
   arrangement: Fitting,
   contents: string,
+  holdKey?: string,
 ): Measurements | undefined {
   const [measurements, setMeasurements] = useState<Measurements>();
   const latest = useRef("");
+  const held = useRef<string>(undefined);
   useLayoutEffect(() => {
     const stage = root.current!;
     const parts = [...stage.querySelectorAll<HTMLElement>("[data-part]")];
@@ -81,7 +86,9 @@ export function useMeasurements(
     function update(): void {
       if (!stage.offsetWidth) return;
       const found = withoutFlights(stage, () => {
-        fit(stage, arrangement);
+        const key = holdKey && holdKey + JSON.stringify(arrangement);
+        if (!key || key !== held.current || !keepFit(stage)) fit(stage, arrangement);
+        held.current = key;
         fitted = heights();
         return measure(stage);
       });
@@ -99,6 +106,6 @@ export function useMeasurements(
       document.fonts.removeEventListener("loadingdone", update);
       cancelAnimationFrame(frame);
     };
-  }, [JSON.stringify(arrangement), contents]);
+  }, [JSON.stringify(arrangement), contents, holdKey]);
   return measurements;
 }

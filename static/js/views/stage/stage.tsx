@@ -28,6 +28,8 @@ export interface StageProps extends View {
   isRunning: boolean;
   /** Whether it's a picture in some text, which no panel ever shrinks. */
   isStill?: boolean;
+  /** Keeps its pods at the smallest size that they have needed, so that runs can be compared. */
+  holdsSize?: boolean;
   id?: string;
   /** Replaces the lab's own scene. */
   scene?: Scene;
@@ -74,6 +76,7 @@ export function Stage(view: StageProps): VNode {
     root,
     arrangement,
     `${size.width} ${size.height} ${store.selection?.key} ${view.light} ${Boolean(controls)} ${Boolean(view.select)} ${contentsOf(scene)} ${scene.rows.flatMap(({ blocks }) => blocks.map(({ key }) => key))}`,
+    view.holdsSize ? `${size.width} ${size.height}` : undefined,
   );
   useFlights(root, store);
   const onFocusIn = useOneTabStop(root);
