@@ -271,7 +271,7 @@ def test_an_alert_by_ear_in_a_zoomed_window(visit: Visit) -> None:
     visitor = visit(width=683, height=325)
     page, listener = visitor.page, Listener(visitor.page)
     page.goto(visitor.submit(link_to("cant-pay", "selector-typo")))
-    listener.hear("Tap the dark")
+    listener.hear("Click the dark")
     assert zoom_problems(page) == []
 
     page.locator("[data-kind=Dark][data-key=services]").press("Enter")
@@ -297,7 +297,7 @@ def test_a_repaired_alert_names_its_next_button(visit: Visit) -> None:
     visitor = visit()
     page, listener = visitor.page, Listener(visitor.page)
     page.goto(visitor.submit(link_to("cant-pay", "selector-typo")))
-    listener.hear("Tap the dark")
+    listener.hear("Click the dark")
 
     visitor.enter_command("kubectl set selector service pay app=pay")
     listener.hear("served again.*Button: Explain it")

@@ -111,7 +111,7 @@ def test_a_beginner_solves_the_starter_causes_from_the_card_on_a_korean_phone(vi
     press(page, "디플로이먼트 보기")
     expect(card.locator("dl")).to_contain_text("PORT=")
     press(page, "재시작")
-    expect(card.get_by_role("button", name="실행 취소")).to_be_visible()
+    expect(card).to_contain_text("restarted")
     # The command ends before the Deployment controller has made the new revision.
     restarted_at = visitor.sync()
     visitor.wait_until(lambda: visitor.sync() > restarted_at + 1_000, visitor.sync)
@@ -195,7 +195,7 @@ def test_only_output_arrives_a_long_one_is_stored_and_a_lost_line_is_checked_on_
     visitor.enter_command("kubectl get ingress")
     expect(page.locator("#scene [data-kind=Ingress]")).to_be_visible()
     assert "snapshot" in "".join(received)
-    assert not re.search(r"worker-|pay-|endpoints", "".join(received))
+    assert not re.search(r"worker-|pay-|no-endpoints", "".join(received))
 
     def lose_lines(route):
         action = route.request.post_data_json

@@ -167,7 +167,7 @@ NO_RETRIES = "kubectl annotate ingress shop nginx.ingress.kubernetes.io/proxy-ne
 LONG_NAME = "customer-notification-preferences-reconciler"
 
 EVERYTHING = (
-    "kubectl describe ingress",
+    "kubectl describe ingress,gateways",
     "kubectl get services,nodes,statefulsets",
     "kubectl get deployments,pods -A -o wide",
 )

@@ -7,10 +7,12 @@ breaks:
     '[{"op":"replace","path":"/spec/limits/0/default/memory","value":"{limit}"}]'
   - wait 2m
   - kubectl set image deployment/cart cart=shop.local/v2/cart:2.1
+remains: object("LimitRange", "defaults").spec.limits[0].default.memory == "{limit}"
 answer: {objects: [LimitRange/defaults, Deployment/cart]}
 clues:
   killed: [{of: Deployment/cart, status: OOMKilled}]
   default: [{of: LimitRange/defaults, field: "spec.limits[0].default.memory"}]
+signs: [{of: Deployment/cart, printed: "memory: {limit}"}]
 evidence: kubectl describe limitrange defaults
 shortest:
   - kubectl get pods

@@ -6,6 +6,7 @@ import { cardOf } from "./cards.ts";
 import { COMMANDS, type Part, partName } from "./night/parts.ts";
 
 const KINDS = ["Deployment", "Ingress", "Node", "Pod", "Service", "StatefulSet"];
+const LISTING = /^kubectl get (\w+)(?: -o wide| --show-labels)*$/;
 
 /** Return the value that one of a card's choices set. */
 function describeChoice(line: string): string | undefined {
@@ -18,7 +19,9 @@ function describeChoice(line: string): string | undefined {
 
 /** Return nothing for a line that neither the picture nor a card runs. */
 export function buttonWords(line: string): string | undefined {
-  const part = (Object.keys(COMMANDS) as Part[]).find((each) => COMMANDS[each] === line);
+  const part = (Object.keys(COMMANDS) as Part[]).find(
+    (each) => COMMANDS[each] === line || LISTING.exec(line)?.[1] === each,
+  );
   if (part) return t("List: {name}", { name: partName(part) });
   const route = /^curl -m 5 -i (\S+)$/.exec(line)?.[1];
   if (route) return `${t("Customers")}: ${route}`;

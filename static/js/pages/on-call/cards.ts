@@ -72,6 +72,17 @@ const portFact = (): CardFact => ({
     read.withoutProtocol([...read.containerField(output, "Port"), ...read.containerField(output, "Ports")]),
 });
 
+const settingsFact = (): CardFact => ({
+  ...FACTS.settings(),
+  fields: ["Environment"],
+  // A reference to a ConfigMap or a Secret has no value to show.
+  read: (output) =>
+    read
+      .containerField(output, "Environment")
+      .filter((row) => !row.includes(": <"))
+      .map((row) => row.replace(": ", "=")),
+});
+
 const logFact = (target: string): CardFact => ({
   name: t("Logs"),
   line: `kubectl logs ${target} --tail=20`,
@@ -115,6 +126,7 @@ const pod = ({ target }: Subject): Content => ({
     { name: t("Status"), fields: ["Status", "State", "Ready"], read: read.podStatus },
     { ...FACTS.labels(), fields: ["Labels"], read: labels },
     portFact(),
+    settingsFact(),
     logFact(target),
   ],
   actions: [
@@ -148,16 +160,7 @@ const workload = ({ target }: Subject, rollback: Step): Content => ({
     { name: t("Pods"), term: "replicas", fields: ["Replicas", "Pods Status"], read: read.readyPods },
     { ...FACTS.image(), fields: ["Image"], read: (output) => read.containerField(output, "Image") },
     portFact(),
-    {
-      ...FACTS.settings(),
-      fields: ["Environment"],
-      // A reference to a ConfigMap or a Secret has no value to show.
-      read: (output) =>
-        read
-          .containerField(output, "Environment")
-          .filter((row) => !row.includes(": <"))
-          .map((row) => row.replace(": ", "=")),
-    },
+    settingsFact(),
     logFact(target),
   ],
   actions: [change(t("Restart"), `kubectl rollout restart ${target}`), rollback, edit(target)],

@@ -18,13 +18,12 @@ import { COMMANDS, DARK, type Part } from "./night/parts.ts";
 import { namesIn, tablesOf } from "./night/rows.ts";
 import { Sight } from "./night/sight.ts";
 import { OpenCard } from "./open-card.ts";
+import { WITH_CLOSE_UP } from "./suspects.ts";
 import type { Alert, Line, LineLimits, State } from "./types.ts";
 
 const ignore = () => {};
 /** Opening an object doesn't list the pods again this soon. */
 const RELIST_MS = 30_000;
-/** The other close-ups draw what no command prints, such as a machine's processes. */
-const WITH_CLOSE_UP = ["Deployment", "Pod", "Service"];
 
 export class Desk {
   readonly session: LabSession;
@@ -44,7 +43,7 @@ export class Desk {
   readonly diagnosis = new Diagnosis();
   readonly #outputs = new WeakMap<Command, string>();
   readonly #sight = computed(() => new Sight(this.lines));
-  #changedAt = 0;
+  #changes: State["own_changes"] = [];
   #verdict: State["status"] = "unchecked";
 
   constructor(
@@ -95,12 +94,16 @@ export class Desk {
     return this.#sight.value;
   }
 
-  /** When the learner last changed the cluster. Until it's checked, even a line that only looks counts as a change. */
+  /** The learner's changes. Until it's checked, even a line that only looks counts as one, so this waits for the check. */
+  get changes(): State["own_changes"] {
+    const { state, isWaiting } = this.investigation;
+    if (this.status !== "checking" && !isWaiting) this.#changes = state.own_changes;
+    return this.#changes;
+  }
+
   get changedAt(): number {
-    const last = this.investigation.state.own_changes.at(-1);
-    if (this.status !== "checking" && !this.investigation.isWaiting)
-      this.#changedAt = last ? last.at + last.rewound : 0;
-    return this.#changedAt;
+    const last = this.changes.at(-1);
+    return last ? last.at + last.rewound : 0;
   }
 
   get status(): State["status"] {

@@ -2,6 +2,9 @@
 
 import { type CardFact, cardOf, LOG_ROWS } from "./cards.ts";
 import type { Evidence } from "./diagnosis.ts";
+import { troubleOf } from "./night/findings.ts";
+import { isSystem } from "./night/rows.ts";
+import { Sight } from "./night/sight.ts";
 import { selectionOf } from "./suspects.ts";
 import type { Line } from "./types.ts";
 
@@ -26,26 +29,27 @@ function objectsOf({ text, shown = [] }: Line): string[] {
   return [...(release ? [`Helm/default/${release}`] : []), ...ids.map((id) => id.replace(/^Machine\//, "Node/"))];
 }
 
-/** Return the objects that some lines have shown. One that was looked at by itself comes before a listing's. */
-const listShown = (lines: Line[]): string[] => [
-  ...new Set(
-    lines
-      .map(objectsOf)
-      .toReversed()
-      .sort((a, b) => a.length - b.length)
-      .flat(),
-  ),
-];
+const listShown = (lines: Line[]): string[] => [...new Set(lines.flatMap(objectsOf))];
 
 function isPodOf(pod: string, workload: string): boolean {
   const [, key] = /^(?:Deployment|StatefulSet|DaemonSet|CronJob)\/(.*)/.exec(workload) ?? [];
   return key !== undefined && pod.startsWith(`Pod/${key}-`);
 }
 
-/** Return the objects to choose from. A workload stands for its pods. */
+/** Return the objects to choose from, in an order that gives nothing away. A workload stands for its pods. */
 export function listObjects(lines: Line[]): string[] {
-  const shown = listShown(lines);
-  return shown.filter((id) => !shown.some((each) => isPodOf(id, each)));
+  const [shown, sight] = [listShown(lines), new Sight(lines)];
+  const inspected = lines
+    .map(objectsOf)
+    .filter(({ length }) => length === 1)
+    .flat();
+  function isClutter(id: string): boolean {
+    const { kind, key } = selectionOf(id);
+    const seen = sight.find(kind, key);
+    const isBuiltIn = seen && (isSystem(seen) || id === "Service/default/kubernetes");
+    return Boolean(isBuiltIn) && !inspected.includes(id) && !troubleOf(seen!);
+  }
+  return shown.filter((id) => !isClutter(id) && !shown.some((each) => isPodOf(id, each) && !isClutter(each))).sort();
 }
 
 /** A workload and its pods speak for each other. */
@@ -74,8 +78,8 @@ function readRows(output: string, fields: CardFact["fields"] = []): string[] {
   return found.length ? found.slice(0, ROWS_MAX) : rows.slice(-LOG_ROWS);
 }
 
-/** Return each value that the facts of an object and its kin have had, so a repair doesn't take the evidence away. */
-export function listFacts(lines: Line[], object: string): SeenFact[] {
+/** Return the facts of an object and its kin as the learner found them. After `changedAt`, another value may be their own doing. */
+export function listFacts(lines: Line[], object: string, changedAt = Infinity): SeenFact[] {
   const found = new Map<string, SeenFact>();
   for (const id of new Set([object, ...listShown(lines).filter((each) => isKin(each, object))])) {
     const card = cardOf(selectionOf(id), () => [], []);
@@ -87,7 +91,10 @@ export function listFacts(lines: Line[], object: string): SeenFact[] {
         if (fact.value.length && !found.has(identity)) found.set(identity, fact);
       }
   }
-  return [...found.values()];
+  const facts = [...found.values()];
+  return facts.filter(
+    ({ name, at }) => at < changedAt || !facts.some((each) => each.name === name && each.at < changedAt),
+  );
 }
 
 /** Return the lines of an object's card that haven't run, each with its fact's name unless it's the card's own. */

@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { sentence } from "../../cluster/sentence.tsx";
+import { hasKeyboard } from "../../core/screen.ts";
 import { t } from "../../words.js";
 import type { Desk } from "./desk.ts";
 import type { Monitor } from "./monitor.ts";
@@ -17,9 +18,9 @@ export function hasRecovered(desk: Desk, monitor: Monitor): boolean {
 
 /** The first two taps teach the picture. */
 function invite({ lines, card }: Desk): string {
-  if (!lines.length) return t("Tap the dark.");
+  if (!lines.length) return hasKeyboard() ? t("Click the dark, or type a command.") : t("Tap the dark.");
   const hasOnlyListed = lines.every(({ text }) => Object.values(COMMANDS).includes(text));
-  return hasOnlyListed && !card ? t("Now tap something that’s lit.") : "";
+  return hasOnlyListed && !card ? t("Select something that’s lit to look closer.") : "";
 }
 
 export function Headline({ desk, monitor }: { desk: Desk; monitor: Monitor }): VNode {

@@ -58,8 +58,6 @@ export function ObjectCard({ desk, card }: { desk: Desk; card: OpenCard }): VNod
   const owner = object.kind === "Pod" && main && workloadOf(main.output);
   const result = step && readings[step.line];
   const choices = result && !result.hasFailed && step.choices?.(result.output);
-  const { can_undo: canUndo, own_changes: changes } = desk.investigation.state;
-  const isUndoable = result && canUndo && changes.at(-1)?.text === step.line;
   const button = (each: Step) => (
     <PanelButton
       key={each.line}
@@ -119,12 +117,15 @@ export function ObjectCard({ desk, card }: { desk: Desk; card: OpenCard }): VNod
             </div>
           )}
           {result && !choices && (
-            <div key={result} ref={reveal} class={styles.outcome}>
-              <samp class={styles.result} data-failed={result.hasFailed || undefined} data-announce>
-                {lastRows(result.output, RESULT_ROWS) || t("done")}
-              </samp>
-              {isUndoable && <PanelButton onClick={() => desk.undo()}>{t("Undo this")}</PanelButton>}
-            </div>
+            <samp
+              key={result}
+              ref={reveal}
+              class={styles.result}
+              data-failed={result.hasFailed || undefined}
+              data-announce
+            >
+              {lastRows(result.output, RESULT_ROWS) || t("done")}
+            </samp>
           )}
         </Panel>
       </InspectorContext.Provider>

@@ -66,11 +66,8 @@ function Objects({ desk: { diagnosis, lines } }: { desk: Desk }): VNode {
           {objectName(each.object)} ✕
         </Button>
       ))}
-      <p>
-        {objects.length
-          ? t("Select it in the picture, or in this list.")
-          : t("Look around first. Whatever you find appears here.")}
-      </p>
+      {!objects.length && <p>{t("Look around first. Whatever you find appears here.")}</p>}
+      {objects.length > 0 && !phone.matches && <p>{t("Select it in the picture, or in this list.")}</p>}
       <div class={styles.objects}>
         {objects.map((id) => (
           <Button key={id} onClick={() => diagnosis.point(selectionOf(id))}>
@@ -92,7 +89,8 @@ function Rows({ desk }: { desk: Desk }): VNode {
   const { diagnosis, lines } = desk;
   const { object } = diagnosis;
   const [wantsOutput, setWantsOutput] = useState(false);
-  const facts = listFacts(lines, object);
+  const [firstChange] = desk.changes;
+  const facts = listFacts(lines, object, firstChange ? firstChange.at + firstChange.rewound : Infinity);
   const unseen = listUnseen(lines, object).filter(({ name }) => !facts.some((each) => each.name === name));
   const [about, others] = listLines(lines, object);
   const time = (at: number) => <time>{sinceAlert(at, desk.investigation.state.opened_at)}</time>;

@@ -22,9 +22,9 @@ import page from "./on-call.module.css";
 import { Rebuttals } from "./rebuttals.tsx";
 import { Replay } from "./replay.ts";
 import styles from "./review.module.css";
-import { selectionOf } from "./suspects.ts";
+import { selectionOf, WITH_CLOSE_UP } from "./suspects.ts";
 import { Transcript } from "./transcript.tsx";
-import type { Alert, Graph, Review } from "./types.ts";
+import type { Alert, Graph, Review, State } from "./types.ts";
 
 interface Props {
   investigation: Investigation;
@@ -60,7 +60,9 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
   const [replay, setReplay] = useState(own);
   useLayoutEffect(() => {
     const { kind, key } = selectionOf(review.object);
-    lab?.store.select(kind, key);
+    // A phone has no room for the whole shop beside the review, so it starts at the thing that was broken.
+    if (phone.matches && WITH_CLOSE_UP.includes(kind)) lab?.store.openCloseUp({ kind, key });
+    else lab?.store.select(kind, key);
     replay.open(investigation.url);
     return () => replay.leave();
   }, [replay]);
@@ -69,7 +71,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
   const { picture } = replay;
   const time = sinceAlert(replay.line?.at ?? since, since);
   const stage = { setup: SETUP, hasCaption: false, watchedRoutes: monitor.routes };
-  const graph = monitor.final && replay === own && (
+  const graph = !phone.matches && monitor.final && replay === own && (
     <RouteGraph monitor={monitor} state={investigation.state} now={monitor.final.until} cursor={picture?.at ?? since} />
   );
   const content = (
@@ -84,10 +86,16 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
           </span>
         )}
       </div>
-      {!phone.matches && graph}
+      {graph}
       {picture && lab?.store.loaded ? (
-        <div class={page.replay} data-fills>
-          <ClusterPicture lab={lab} actions={null} view="nodes" isProjected={isProjected} stage={stage} />
+        <div data-fills>
+          <ClusterPicture
+            lab={{ store: lab.store }}
+            actions={null}
+            view="nodes"
+            isProjected={isProjected}
+            stage={stage}
+          />
         </div>
       ) : (
         <Waiting>{replay.error || !lab ? t("The replay isn’t available.") : t("Loading the replay…")}</Waiting>
@@ -100,8 +108,7 @@ export function ReviewScreen({ investigation, review, alert, monitor, lab, isPro
         {t("Review")}
       </h2>
       {replay === own ? <Verdicts review={review} /> : <h2>{t("Shortest way")}</h2>}
-      {replay === own && <Times review={review} graph={monitor.final} />}
-      {phone.matches && graph}
+      {replay === own && <Times review={review} graph={monitor.final} state={investigation.state} />}
       <Transcript replay={replay} since={since} />
       <p id="summary" data-announce>
         {replay === own ? (
@@ -178,7 +185,10 @@ function PreventButton({ url }: { url: string }): VNode {
 }
 
 /** Stopping the harm and removing its cause are two jobs, and the first is the urgent one. */
-function Times({ review, graph }: { review: Review; graph: Graph | null }): VNode {
+function Times({ review, graph, state }: { review: Review; graph: Graph | null; state: State }): VNode {
+  const { recovers_at: recoversAt, rewound, opened_at: openedAt } = state;
+  // A repair can take minutes to work, so the alert may end after the answer.
+  const endedAfter = review.verdicts.restored && recoversAt > 0 && recoversAt + rewound - openedAt;
   const time = (name: string, label: string, after: number | null | undefined, otherwise: string) => (
     <div data-time={name} data-earned={typeof after === "number"}>
       <dt>{label}</dt>
@@ -187,13 +197,9 @@ function Times({ review, graph }: { review: Review; graph: Graph | null }): VNod
   );
   return (
     <dl id="times" class={styles.times} data-announce>
-      {graph &&
-        time(
-          "recovered",
-          t("Customers recovered"),
-          graph.recovered_after,
-          graph.was_hurt ? t("Not yet") : t("Never hurt"),
-        )}
+      {graph?.was_hurt
+        ? time("recovered", t("Customers recovered"), graph.recovered_after, t("Not yet"))
+        : graph && endedAfter !== false && time("recovered", t("Alert ended"), endedAfter, "")}
       {time(
         "removed",
         review.removed_after === null ? t("Cause") : t("Cause removed"),

@@ -3,6 +3,9 @@ import { t } from "../../words.js";
 
 const CLUSTER_KINDS = ["Node", "Namespace", "ClusterRole", "ClusterRoleBinding", "PersistentVolume", "StorageClass"];
 
+/** The other close-ups draw what no command prints, such as a machine's processes. */
+export const WITH_CLOSE_UP = ["Deployment", "Pod", "Service"];
+
 /** Return a kind's name as its card shows it. */
 export const kindName = (kind: string): string =>
   ({

@@ -49,6 +49,18 @@ export function Transcript({ replay, since }: { replay: Replay; since: number })
         const isSelected = index === replay.index;
         const quotes = clueRows(line).filter((row) => !quoted.has(row) && quoted.add(row));
         const words = buttonWords(line.text);
+        // A card runs its lines again by itself.
+        const isRepeat = replay.lines.findIndex(({ text }) => text === line.text) < index;
+        if (
+          words &&
+          isRepeat &&
+          !isSelected &&
+          !line.is_undone &&
+          !quotes.length &&
+          line.marks.every((mark) => mark === "clue") &&
+          !line.notes.length
+        )
+          return null;
         return (
           <li key={line.key} data-selected={isSelected || undefined} data-undone={line.is_undone || undefined}>
             <button type="button" aria-expanded={isSelected} onClick={() => replay.seek(index)}>

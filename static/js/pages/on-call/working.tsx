@@ -101,7 +101,7 @@ function toolsOf({ desk, alert }: Props): ToolArea {
   return {
     ...area,
     closesItself: shown === "card",
-    buttons: phone.matches && shown && (
+    buttons: phone.matches && shown && shown !== "question" && (
       <IconButton
         icon="expand"
         label={t("Expand")}

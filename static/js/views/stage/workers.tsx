@@ -94,7 +94,8 @@ function Worker({
   // Buttons can't be nested, so the name is the button and the rest of the card only takes clicks.
   const onClick = (event: MouseEvent) => {
     event.stopPropagation();
-    onSelect?.(false);
+    if (row.wallTarget) view.select?.(row.wallTarget.kind, row.wallTarget.key);
+    else onSelect?.(false);
   };
   const unsized = blocks.filter(({ size }) => !size);
   const tags = <Tags view={view} tags={row.tags} />;

@@ -96,6 +96,7 @@ export const troubleOf = (each: Sighting): Trouble | undefined => TROUBLES[each.
 function describeHealth(sight: Sight): string | undefined {
   const [pods, nodes, workloads] = [sight.all("Pod"), sight.all("Node"), sight.all("Deployment", "StatefulSet")];
   const services = sight.all("Service").filter((each) => each.key !== "default/kubernetes" && !isSystem(each));
+  if (sight.all("Gateway").length) return t("Customers can come in through a Gateway.");
   const backends = sight.all("Ingress").flatMap(({ rules = [] }) => rules.map(([, , service]) => service));
   const running = pods.filter((pod) => stateOf(pod) !== "done");
   if (running.length && running.every((pod) => stateOf(pod) === "ok"))
@@ -122,7 +123,7 @@ export function findingOf(line: Line): Span & { text: string } {
   if (worst) return { text: worst.sentence, level: worst.level };
   if (/^curl .*-i\b[^|]*$/.test(line.text)) return { text: read.responseStatus(line.output) };
   if (line.output.startsWith("No resources found")) return { text: t("There are none.") };
-  if (line.output.includes("(NotFound)")) return { text: t("It isn’t there any more.") };
+  if (line.output.includes("(NotFound)")) return { text: t("Nothing has that name now.") };
   const health = describeHealth(sight);
   const quote = read.lastRows(line.output, 1);
   return health ? { text: health } : quote ? { text: quote, look: "code" } : { text: t("done") };

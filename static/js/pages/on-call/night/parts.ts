@@ -6,8 +6,7 @@ import { t } from "../../../words.js";
 export const DARK = "Dark";
 
 export const COMMANDS = {
-  ingress: "kubectl describe ingress",
-  gateways: "kubectl get gateways",
+  ingress: "kubectl describe ingress,gateways",
   services: "kubectl get services",
   pods: "kubectl get pods -o wide --show-labels",
   nodes: "kubectl get nodes",
@@ -20,7 +19,6 @@ export type Part = keyof typeof COMMANDS;
 export const partName = (part: Part): string =>
   ({
     ingress: t("Ingress"),
-    gateways: t("Gateway"),
     services: t("Services"),
     pods: t("Pods"),
     nodes: t("Workers"),

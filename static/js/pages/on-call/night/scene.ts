@@ -84,11 +84,13 @@ class Painter {
   }
 
   door(): Hop {
-    const [door] = this.sight.all("Ingress", "Gateway").filter((each) => !isSystem(each));
+    const doors = this.sight.all("Gateway", "Ingress").filter((each) => !isSystem(each));
     // The roads look for this key.
     const hop = { key: "ingress", details: [] };
-    if (!door) return { ...dark(this.sight.listedAt("Ingress") === undefined ? "ingress" : "gateways"), ...hop };
-    const name = partName(door.kind === "Ingress" ? "ingress" : "gateways");
+    if (!doors.length) return { ...dark("ingress"), ...hop };
+    // A shop only has a Gateway beside its Ingress once it has moved there.
+    const door = doors.find(({ kind }) => kind === "Gateway") ?? doors[0];
+    const name = door.kind === "Gateway" ? t("Gateway") : t("Ingress");
     return { ...this.thing(door), ...hop, name, term: door.kind.toLowerCase() };
   }
 
@@ -182,15 +184,20 @@ class Painter {
 
   workload(each: Sighting): Workload {
     const row = workloadRow(each);
-    const isCounted = each.ready !== undefined && each.wanted !== undefined;
+    // A count from before the learner's change would contradict the pods that they have seen since.
+    const isCurrent = each.at >= this.night.changedAt;
+    const isCounted = isCurrent && each.ready !== undefined && each.wanted !== undefined;
     const count = isCounted && { text: t("{ready} of {wanted} ready", { ready: row.ready, wanted: row.wanted }) };
     return {
       ...this.thing(each),
+      ...(!isCurrent && { label: each.name }),
       key: workloadKey(each),
       row,
       slots: isCounted ? slotsOf(row, { all: row.ready, ready: row.ready, stale: 0, old: 0 }) : [],
       // The stage gives a title that has no words beside it a count.
-      lines: [[{ text: shorten(titleOf(each)), look: "title" }, badgeOf(each) ?? (count || { text: "?" })]],
+      lines: [
+        [{ text: shorten(titleOf(each)), look: "title" }, (isCurrent && badgeOf(each)) || count || { text: "?" }],
+      ],
       autoscalers: [],
       protections: [],
     };
@@ -207,6 +214,7 @@ class Painter {
 }
 
 const EMPTY_FLOOR = {
+  wallTarget: { kind: DARK, key: "pods" },
   ...{ look: "ok", zone: "", capacity: 0, system: { size: 0, text: "" } },
   ...{ blocks: [], notes: [], figures: [], tags: [] },
 } satisfies Partial<Row>;

@@ -56,7 +56,7 @@ export function Frame({ claim, level, spoken, part, lever, children }: Props): V
   return (
     <section ref={frame} class={styles.frame} aria-label={t("Close-up")} data-close-up>
       <div>
-        <header data-empty={isSpokenOnly || undefined}>
+        <header data-empty={isSpokenOnly || undefined} data-bare={!hasCaption || undefined}>
           <p class={isSpokenOnly ? "unseen" : undefined} data-announce data-claim data-level={level || undefined}>
             {hasCaption && claim}
           </p>

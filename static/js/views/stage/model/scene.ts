@@ -117,6 +117,8 @@ export interface Row extends Thing {
   look: "ok" | "off" | "broken" | "cordoned" | "booting" | "spare";
   /** Replaces its key on the office. */
   name?: string;
+  /** What a click beside its name selects, if not the machine. */
+  wallTarget?: Target;
   /** At night, its pods have been seen, but not the node itself. */
   isOfficeDark?: boolean;
   zone: string;
