@@ -3,6 +3,7 @@
 An exam's time runs from the submission to the grade. Every exam has the same task.
 """
 
+import gzip
 import json
 import os
 import statistics
@@ -10,18 +11,19 @@ import time
 import urllib.request
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from itertools import count
 from tempfile import TemporaryDirectory
 from typing import Any
 from unittest.mock import patch
 
 import django
 
-from simulation.lab.genesis import Genesis
+from simulation.lab.commands.files import file_version
 from tools.bench_exams import PATIENCE_S, READ_SOLUTIONS, Learner, start_background_workers
-from tools.bench_server import Row, run_server
+from tools.bench_overload import type_line
+from tools.bench_server import Row, cpu_seconds, run_server
 
 TRIES, EXAMS, ROUNDS = 30, 5, 5
-STOPS = 4
 DAYS = ("saturday", "sunday", "monday", "tuesday", "wednesday", "thursday", "friday")
 GRADE_POLL_S = 0.05
 TRY_POLL_S, PER_PLACE_S, FAR_BACK_S = 1.0, 0.3, 6.0
@@ -40,50 +42,70 @@ for row in rows:
 
 
 class Player:
-    """A learner who plays a day of the week, with the same requests as the page."""
+    """A learner who has solved a day of the week, and makes the same requests as the page."""
 
     def __init__(self, house: Any, day: str) -> None:
         from tests.support.server.running import Visitor
 
-        self.day, self.place = day, 0
+        self.day, self._disaster = day, dict[str, object]()
         self.visitor = Visitor(house.url(""))
         self.url: str = self.visitor.post("/week/start", day=day, shop="known").geturl()
         deadline = time.monotonic() + PATIENCE_S
-        while not json.load(self.visitor.opener.open(f"{self.url}/state"))["lab"]:
+        while not (lab := json.load(self.visitor.opener.open(f"{self.url}/state"))["lab"]):
             assert time.monotonic() < deadline, "a day's lab didn't open"
             time.sleep(GRADE_POLL_S)
+        self._solve(house, lab)
 
-    def request_try(self) -> bool:
-        """Ask for a try, and return whether its verdict is ready."""
-        return self._request(do="try")
-
-    def turn_dial(self) -> None:
-        """Ask for the runs of a dial's stops, on a shop that nobody else has. Only the first is needed."""
-        from clusterlab.content.week import registry
+    def _solve(self, house: Any, lab: dict[str, str]) -> None:
+        """Save and apply the day's solution, in a file that nobody else has."""
+        from clusterlab.content.week import registry, shops
+        from tests.support.server.running import Viewer
 
         day = registry.find_day(self.day)
         assert day
-        for stop in range(STOPS):
-            shop = f"# {self.url} {stop}\n{registry.build_task(day).files['shop.yaml']}"
-            self._request(do="preview", shop=shop, is_ahead=stop > 0)
+        morning = registry.build_task(day).files["shop.yaml"]
+        self.shop = f"# {self.url}\n{shops.solve(day, morning)}"
+        viewer = Viewer(house, lab["id"], lab["ws"].partition("k=")[2])
+        viewer.until(lambda message: message["t"] == "snapshot")
+        save = {"name": "shop.yaml", "text": self.shop, "base": file_version(morning)}
+        viewer.send({"do": "save-file", "id": "save"} | save)
+        viewer.until(lambda message: message.get("id") == "save")
+        type_line(viewer, "kubectl apply -f shop.yaml", PATIENCE_S)
+        assert viewer.connection
+        viewer.connection.close()
+        self._disaster = self.wait_for(GRADE_POLL_S, do="opening")["disaster"]
 
-    def _request(self, **move: object) -> bool:
+    def preview(self, poll_s: float = TRY_POLL_S) -> None:
+        """Wait for the shop's run."""
+        assert self.wait_for(poll_s, do="preview", shop=self.shop)["trials"]
+
+    def test(self, poll_s: float = TRY_POLL_S) -> None:
+        """Run the full test, and wait for each of its parts."""
+        parts = (self.wait_for(poll_s, do="try", part=each) for each in count())
+        assert next(each for each in parts if "outcome" in each)["outcome"] == "won"
+
+    def play(self) -> float:
+        """Preview the shop and test it, with another stop being run ahead. Return the time of the verdict."""
+        self.preview()
+        self._request(do="preview", shop=f"# Another stop\n{self.shop}", is_ahead=True)
+        self.test()
+        return time.monotonic()
+
+    def wait_for(self, poll_s: float, **move: object) -> Any:
+        """Repeat a move until it has its result."""
+        deadline = time.monotonic() + 5 * PATIENCE_S
+        while "place" in (result := self._request(**move)):
+            assert time.monotonic() < deadline, "a move got no result"
+            time.sleep(max(poll_s, min(PER_PLACE_S * (result["place"] - 1), FAR_BACK_S)))
+        return result
+
+    def _request(self, **move: object) -> Any:
         headers = {"X-CSRFToken": self.visitor.token, "Content-Type": "application/json"}
-        body = json.dumps({"id": "1"} | move).encode()
+        body = json.dumps({"id": "1", "disaster": self._disaster} | move).encode()
         request = urllib.request.Request(f"{self.url}/play", body, headers)
         with self.visitor.opener.open(request) as response:
-            if response.status == 202:
-                self.place = json.load(response)["place"]
-            return bool(response.status == 200)
-
-    def wait_for_verdict(self) -> float:
-        """Return the time at which the try had its verdict."""
-        deadline = time.monotonic() + 5 * PATIENCE_S
-        while time.monotonic() < deadline:
-            time.sleep(max(TRY_POLL_S, min(PER_PLACE_S * (self.place - 1), FAR_BACK_S)))
-            if self.request_try():
-                return time.monotonic()
-        raise AssertionError("a try got no verdict")
+            content = response.read()
+            return json.loads(content if response.status == 202 else gzip.decompress(content))
 
 
 def _load_django() -> None:
@@ -93,37 +115,26 @@ def _load_django() -> None:
 
 
 def measure_friday(row: Callable[..., Row]) -> list[Row]:
-    """Measure the CPU that a winning shop takes on the last day, for a preview and for the whole test."""
+    """Measure the CPU that the workers spend on a winning shop's last day, from the request to the receipt."""
     _load_django()
-    from clusterlab.content.tasks.level import LevelTry
-    from clusterlab.content.tasks.shop_file import SHOP_FILE
-    from clusterlab.content.week import proof, registry, shops
-    from clusterlab.content.week.shop_lab import reopen
-    from clusterlab.garbage import collect_less_often
+    with run_server() as house:
+        start_background_workers(house)
 
-    day = registry.all_days()[-1]
-    task = registry.build_task(day)
-    genesis = Genesis(proof.SEEDS[0], task.definition.lab.scenario, task.scenario, 0)
-    start = reopen(task, genesis, task.files[SHOP_FILE])
-    assert start
-    shop = shops.solve(day, task.files[SHOP_FILE])
-    disaster = LevelTry(task, start, start).find_disaster()
-    collect_less_often()
+        def time_work(move: Callable[[float], None]) -> float:
+            began = sum(cpu_seconds(each.pid) for each in house.workers)
+            move(GRADE_POLL_S)
+            return float(sum(cpu_seconds(each.pid) for each in house.workers) - began)
 
-    def time_try() -> tuple[float, float]:
-        began, final = time.process_time(), reopen(task, genesis, shop)
-        assert final
-        level = LevelTry(task, start, final)
-        first = level.run_first_trial(disaster)
-        assert first and level.replay(first).recording.frames
-        recorded = time.process_time()
-        assert level.trials and level.grade.has_passed
-        return recorded - began, time.process_time() - began
+        def time_round() -> tuple[float, ...]:
+            cold, warm = Player(house, DAYS[-1]), Player(house, DAYS[-1])
+            return tuple(map(time_work, (cold.test, warm.preview, warm.test)))
 
-    one, whole = map(statistics.median, zip(*(time_try() for _ in range(ROUNDS)), strict=True))
+        _warm_up, *rounds = (time_round() for _ in range(1 + ROUNDS))
+    alone, preview, after = map(statistics.median, zip(*rounds, strict=True))
     return [
-        row("Black Friday: a preview", one, "s of CPU", 1),
-        row("Black Friday: the whole test", whole, "s of CPU", None),
+        row("Black Friday: a preview", preview, "s of CPU", 1),
+        row("Black Friday: the whole test, after its preview", after, "s of CPU", None),
+        row("Black Friday: the whole test, without one", alone, "s of CPU", None),
     ]
 
 
@@ -138,10 +149,7 @@ def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
         _time_grade(warm_up)
         alone = statistics.median(map(_time_grade, exams[:EXAMS]))
         began = time.monotonic()
-        list(threads.map(Player.turn_dial, players))
-        for each in players:
-            each.request_try()
-        verdicts = [threads.submit(each.wait_for_verdict) for each in players]
+        verdicts = [threads.submit(each.play) for each in players]
         # By now, every page is polling.
         time.sleep(FAR_BACK_S)
         behind = statistics.median(map(_time_grade, exams[EXAMS:]))
@@ -154,10 +162,10 @@ def measure_exam_behind_tries(row: Callable[..., Row]) -> list[Row]:
     ]
 
 
-def _solve_exams(house: Any, count: int) -> list[Learner]:
+def _solve_exams(house: Any, number: int) -> list[Learner]:
     from tests.support.server.running import Visitor
 
-    learners = [Learner(house) for _ in range(count)]
+    learners = [Learner(house) for _ in range(number)]
     for each in learners:
         each.solve([])
     Visitor(house.url("")).post("/tasks/start", mode="practice", task=TASK)
