@@ -14,10 +14,11 @@ const store = { table: () => ({}), now: () => 0, readAt: 0 };
 const floors = (lines, now = 0, changedAt = 0) => buildNight({ sight: new Sight(lines), now, changedAt, store, routes: [] }).rows;
 const lights = (...given) => floors(...given).flatMap(({ blocks }) => blocks.map(({ key, light }) => `${key} ${light}`));
 
-test("a pod dims as it ages or once the learner changes something, and the dark comes back", () => {
+test("a pod dims as it ages, and goes back into the dark once the learner changes something", () => {
   const lines = [pods({ "web-a": RUNNING })];
   assert.deepEqual(lights(lines, 10_000), ["default/web-a bright"]);
-  assert.deepEqual(lights(lines, 10_000, 5_000), ["default/web-a dim", "dark pods dark"]);
+  assert.deepEqual(lights(lines, 10_000, 5_000), ["dark pods dark"]);
+  assert.deepEqual(lights(lines, 50_000), ["default/web-a dim", "dark pods dark"]);
   assert.deepEqual(lights(lines, 200_000), ["default/web-a faint", "dark pods dark"]);
 });
 
@@ -31,6 +32,8 @@ test("only a whole list, or an error about that pod, removes a pod", () => {
   const first = pods({ "web-a": RUNNING, "web-b": RUNNING });
   const names = (next) => new Sight([first, next]).all("Pod").map(({ name }) => name);
   assert.deepEqual(names(pods({ "web-b": RUNNING }, { text: "k get po" })), ["web-b"]);
+  assert.deepEqual(names(pods({ "web-b": RUNNING }, { text: "kubectl get pods -l app=web" })), ["web-b"]);
+  assert.deepEqual(names(pods({ "pay-a": {} }, { text: "kubectl get pods -l app=pay" })), ["pay-a", "web-a", "web-b"]);
   for (const text of ["kubectl get pods | tail -1", "kubectl get pods web-b", "kubectl get pods -n other"])
     assert.deepEqual(names(pods({ "web-b": RUNNING }, { text })), ["web-a", "web-b"], text);
   assert.deepEqual(names(pods({}, { output: "Unable to connect to the server" })), ["web-a", "web-b"]);
@@ -47,6 +50,6 @@ test("a line's sentence names its worst trouble, and only claims health that was
   const crashing = { ...RUNNING, status: "CrashLoopBackOff", workload: "Deployment/pay" };
   const sentence = (facts) => findingOf(pods(facts, { output: "last row" })).text;
   assert.equal(sentence({ a: { ...RUNNING, ready: 0 }, b: crashing }), "A pay pod keeps exiting.");
-  assert.equal(sentence({ a: RUNNING, b: RUNNING }), "These 2 pods are all running and ready.");
+  assert.equal(sentence({ a: RUNNING, b: RUNNING }), "All 2 pods are listed as ready.");
   assert.equal(sentence({ a: RUNNING, b: { status: "Running" } }), "last row");
 });

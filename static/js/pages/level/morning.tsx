@@ -8,8 +8,13 @@ import styles from "./level.module.css";
 import { Owner } from "../../ui/owner.tsx";
 import type { Day } from "./types.ts";
 
+/** A whole new app doesn't fit in the card, and these lines say how much room it takes. */
+const NEW_APP_LINES = [/ name:/, / replicas:/, / cpu:|\{cpu:/];
+
 export function Morning({ day, file, onGuess }: { day: Day; file: string; onGuess(app: string): void }): VNode {
-  const changes = day.changes.filter(([, text]) => text !== "---");
+  const written = day.changes.filter(([, text]) => text !== "---");
+  const gist = NEW_APP_LINES.map((pattern) => written.find(([, text]) => pattern.test(text)));
+  const changes = gist.every((line) => line !== undefined) ? gist : written;
   return (
     <section id="morning" class={`${styles.card} ${styles.morning}`} aria-label={day.title}>
       <Owner line={day.owner} />
@@ -17,7 +22,7 @@ export function Morning({ day, file, onGuess }: { day: Day; file: string; onGues
         <Excerpt
           file={file}
           lines={changes}
-          focus={changes.findLast(([, text]) => text.includes("image:"))?.[0]}
+          focus={changes.findLast(([, text]) => /image:|replicas:/.test(text))?.[0]}
           status={t("The owner’s change")}
         />
       )}

@@ -37,6 +37,16 @@ export class Monitor {
     return Object.values(this.series).some((samples) => this.isHurting(samples.at(-1)!));
   }
 
+  /** When the latest harm ended, or 0 if it goes on or there was none. */
+  get recoveredAt(): number {
+    if (this.isHurtingNow) return 0;
+    const ends = Object.values(this.series).map((samples) => {
+      const last = samples.findLastIndex(this.isHurting);
+      return last < 0 ? 0 : samples[last + 1][0];
+    });
+    return Math.max(0, ...ends);
+  }
+
   get wasHurtingAtAlert(): boolean {
     return Object.values(this.before).some((samples) => this.isHurting(samples.at(-1)!));
   }

@@ -13,9 +13,9 @@ import shared from "./on-call.module.css";
 import { dropSecondClick } from "./panels.tsx";
 import styles from "./question.module.css";
 import { objectName, selectionOf } from "./suspects.ts";
-import type { Alert, Line } from "./types.ts";
+import type { Line } from "./types.ts";
 
-export function Question({ desk, alert }: { desk: Desk; alert: Alert }): VNode {
+export function Question({ desk }: { desk: Desk }): VNode {
   const { diagnosis } = desk;
   const { object, earlier, evidence } = diagnosis;
   const heading = useRef<HTMLHeadingElement>(null);
@@ -29,11 +29,7 @@ export function Question({ desk, alert }: { desk: Desk; alert: Alert }): VNode {
         {object ? <Rows key={object} desk={desk} /> : <Objects desk={desk} />}
       </div>
       <footer class={shared.footer}>
-        <small>
-          {alert.assignment_url
-            ? t("This hands in your cluster too, so finish your repair first.")
-            : t("You get one try.")}
-        </small>
+        <small>{t("This ends the alert, so finish your repair first.")}</small>
         {evidence && diagnosis.hasRoom && <Button onClick={() => diagnosis.add()}>{t("Add another fault")}</Button>}
         {object && <Button onClick={() => diagnosis.clear()}>{t("Back")}</Button>}
         {!object && !earlier.length && <Button onClick={() => desk.submit()}>{t("I don’t know")}</Button>}
@@ -92,7 +88,10 @@ function Rows({ desk }: { desk: Desk }): VNode {
   const [firstChange] = desk.changes;
   const facts = listFacts(lines, object, firstChange ? firstChange.at + firstChange.rewound : Infinity);
   const unseen = listUnseen(lines, object).filter(({ name }) => !facts.some((each) => each.name === name));
-  const [about, others] = listLines(lines, object);
+  const [about, others] = listLines(
+    lines.filter(({ key }) => !desk.changes.some((each) => each.key === key)),
+    object,
+  );
   const time = (at: number) => <time>{sinceAlert(at, desk.investigation.state.opened_at)}</time>;
   return (
     <>

@@ -6,10 +6,12 @@ import type { Desk } from "./desk.ts";
 import { findingOf } from "./night/findings.ts";
 import styles from "./result.module.css";
 
-export function Result({ desk }: { desk: Desk }): VNode {
+export function Result({ desk, changedAt }: { desk: Desk; changedAt: number }): VNode {
   const { sent, lines, session } = desk;
   const line = sent.length ? undefined : lines.at(-1);
-  const finding = line && findingOf(line);
+  const found = line && findingOf(line);
+  // A trouble that the learner may have fixed since is no longer news.
+  const finding: typeof found = found?.level && line!.at < changedAt ? { text: "" } : found;
   const text = sent[0] ?? line?.text;
   return (
     <button

@@ -1,5 +1,6 @@
 // The screen of an open alert: the shop at night, the terminal and its tabs, and the status.
 
+import { useComputed } from "@preact/signals";
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { phone } from "../../core/screen.ts";
@@ -36,12 +37,13 @@ export function Working({
 }: Props & { monitor: Monitor; isProjected: boolean }): VNode {
   const { lab } = desk;
   useEffect(() => monitor.follow(lab.store), []);
+  const changedAt = useComputed(() => findLatestTurn(desk, monitor)).value;
   const content = (
     <div class={nightStyles.night} data-theme="dark">
       <Headline desk={desk} monitor={monitor} />
       <LiveGraph desk={desk} monitor={monitor} />
-      <NightPicture desk={desk} routes={monitor.routes} isProjected={isProjected} />
-      <Result desk={desk} />
+      <NightPicture desk={desk} changedAt={changedAt} routes={monitor.routes} isProjected={isProjected} />
+      <Result desk={desk} changedAt={changedAt} />
     </div>
   );
   return (
@@ -54,6 +56,11 @@ export function Working({
       }}
     />
   );
+}
+
+/** Return when the learner last changed the cluster, or when customers recovered after that. */
+function findLatestTurn({ changedAt, investigation }: Desk, { recoveredAt }: Monitor): number {
+  return changedAt && Math.max(changedAt, recoveredAt && recoveredAt + investigation.state.rewound);
 }
 
 /** It's a component of its own, so that the clock redraws nothing else. */
@@ -76,7 +83,7 @@ function toolsOf({ desk, alert }: Props): ToolArea {
     {
       id: "question",
       label: t("Explain it"),
-      content: shown === "question" && <Question desk={desk} alert={alert} />,
+      content: shown === "question" && <Question desk={desk} />,
       isUnlisted: true,
     },
   ]);

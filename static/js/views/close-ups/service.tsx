@@ -25,6 +25,7 @@ import {
   type Group,
   isNamedAfter,
   labelsText,
+  missesPort,
   otherSelector,
   podsBehind,
   type Turnover,
@@ -64,6 +65,8 @@ export default function ServiceCloseUp({ words }: FigureProps): VNode {
   const isOutside = Boolean(visit) || words.includes("outside");
   const details: Part[] = isOutside ? ["outside"] : store.hasDetails ? ["ports", "addresses", "labels", "nodes"] : [];
   const shows = new Set([...(words.slice(1) as Part[]), ...details]);
+  // A wrong port is only seen with both numbers in the picture.
+  if (subject && row && podsBehind(store, key).some((pod) => missesPort(row, pod))) shows.add("ports");
   // The lever keeps the selector that the close-up opened with, so there's always a way back.
   const selectors = useMemo(() => {
     if (!row || !labelsText(row.selector) || !(subject || hasLevers)) return [];

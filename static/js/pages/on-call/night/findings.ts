@@ -100,7 +100,7 @@ function describeHealth(sight: Sight): string | undefined {
   const backends = sight.all("Ingress").flatMap(({ rules = [] }) => rules.map(([, , service]) => service));
   const running = pods.filter((pod) => stateOf(pod) !== "done");
   if (running.length && running.every((pod) => stateOf(pod) === "ok"))
-    return many("This pod is running and ready.", "These {n} pods are all running and ready.", running.length);
+    return many("This pod is listed as ready.", "All {n} pods are listed as ready.", running.length);
   if (nodes.length && nodes.every(({ status }) => status === "Ready"))
     return nodes.length > 1 ? t("Every machine is healthy.") : t("{name} is healthy.", { name: nodes[0].name });
   if (workloads.length && workloads.every(({ ready, wanted }) => ready !== undefined && wanted !== undefined))
@@ -125,6 +125,10 @@ export function findingOf(line: Line): Span & { text: string } {
   if (line.output.startsWith("No resources found")) return { text: t("There are none.") };
   if (line.output.includes("(NotFound)")) return { text: t("Nothing has that name now.") };
   const health = describeHealth(sight);
+  const rows = line.output.trimEnd().split("\n").length;
+  // A table's last row is no more important than the others.
+  if (!health && rows > 1 && /^(kubectl|k) (get|describe) /.test(line.text))
+    return { text: t("The output has {n} rows.", { n: rows }) };
   const quote = read.lastRows(line.output, 1);
   return health ? { text: health } : quote ? { text: quote, look: "code" } : { text: t("done") };
 }

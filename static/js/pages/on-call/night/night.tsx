@@ -12,16 +12,15 @@ import { buildNight } from "./scene.ts";
 const TICK_MS = 5_000;
 const SETUP = { layers: [] };
 
-export function NightPicture({
-  desk,
-  routes,
-  isProjected,
-}: {
+interface Props {
   desk: Desk;
+  changedAt: number;
   routes: string[];
   isProjected: boolean;
-}): VNode {
-  const { sight, changedAt, known, lab, investigation } = desk;
+}
+
+export function NightPicture({ desk, changedAt, routes, isProjected }: Props): VNode {
+  const { sight, known, lab, investigation } = desk;
   const { store } = lab;
   const now = useComputed(() => TICK_MS * Math.floor(store.now() / TICK_MS)).value + investigation.state.rewound;
   const actions = useMemo(

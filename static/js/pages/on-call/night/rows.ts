@@ -55,7 +55,7 @@ function serviceRow(sight: Sight, service: Sighting): ServiceRow {
   const { name, ns, ip = "", labels = {}, ports = [], endpoints } = service;
   const pods = endpointsOf(sight, service);
   return {
-    ...{ name, ns, type: "", external_ip: "", ports: [], node_ports: [], lane: laneOfName(name) },
+    ...{ name, ns, type: "", external_ip: "", ports: ports.map(() => 0), node_ports: [], lane: laneOfName(name) },
     ...(pods ? { endpoints: pods } : { listed: endpoints }),
     cluster_ip: ip,
     target_ports: ports,

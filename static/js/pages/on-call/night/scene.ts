@@ -31,8 +31,9 @@ const AGE_MS = { dim: 45_000, faint: 150_000 };
 
 export interface Night {
   sight: Sight;
-  /** The time on the lines' clock, and that of the learner's latest change. */
+  /** The time on the lines' clock. */
   now: number;
+  /** When the learner's changes last took effect. Any status from before then goes back into the dark. */
   changedAt: number;
   /** The live lab, which only says how customers fare on the alert's routes. */
   store: PictureStore;
@@ -184,20 +185,15 @@ class Painter {
 
   workload(each: Sighting): Workload {
     const row = workloadRow(each);
-    // A count from before the learner's change would contradict the pods that they have seen since.
-    const isCurrent = each.at >= this.night.changedAt;
-    const isCounted = isCurrent && each.ready !== undefined && each.wanted !== undefined;
+    const isCounted = each.ready !== undefined && each.wanted !== undefined;
     const count = isCounted && { text: t("{ready} of {wanted} ready", { ready: row.ready, wanted: row.wanted }) };
     return {
       ...this.thing(each),
-      ...(!isCurrent && { label: each.name }),
       key: workloadKey(each),
       row,
       slots: isCounted ? slotsOf(row, { all: row.ready, ready: row.ready, stale: 0, old: 0 }) : [],
       // The stage gives a title that has no words beside it a count.
-      lines: [
-        [{ text: shorten(titleOf(each)), look: "title" }, (isCurrent && badgeOf(each)) || count || { text: "?" }],
-      ],
+      lines: [[{ text: shorten(titleOf(each)), look: "title" }, badgeOf(each) ?? (count || { text: "?" })]],
       autoscalers: [],
       protections: [],
     };
@@ -220,12 +216,13 @@ const EMPTY_FLOOR = {
 } satisfies Partial<Row>;
 
 export function buildNight(night: Night): Scene {
-  const { sight, store, routes } = night;
+  const { store, routes } = night;
+  const sight = night.sight.since(night.changedAt);
   const rates = totalOf(Object.values(ratesByService(store)));
   const customers = customersOf({ store, setup: { layers: [] }, explains: false, watchedRoutes: routes }, rates);
   // The monitoring only counts errors. A page from the wrong app has none.
   if (customers.level === "ok") customers.lines[1] = [{ text: t("No errors"), level: "ok" }];
-  const painter = new Painter(night);
+  const painter = new Painter({ ...night, sight });
   const services = painter.services();
   const pods = sight.all("Pod").filter(isNotable);
   const waiting = pods.filter((pod) => stateOf(pod) === "pend");

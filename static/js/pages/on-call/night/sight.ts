@@ -31,12 +31,15 @@ const KINDS: [RegExp, string][] = [
 /** A name, a selector or a pipe would leave something out. */
 const LISTING =
   /^(?:kubectl|k) (?:get|describe) ([a-z,]+)((?: (?:-o ?(?:wide|yaml|json|name)|-A|--all-namespaces|--show-labels|-n \S+))*)$/;
+const APP_LISTING = /^(?:kubectl|k) get (?:po|pods?)(?: -o ?wide)? -l ?app=([\w-]+)(?: -o ?wide| --show-labels)*$/;
 const NOT_FOUND = /\(NotFound\): (\w+)\S* "([^"]+)" not found/g;
 
 const kindsOf = (word: string): string[] => KINDS.flatMap(([pattern, kind]) => (pattern.test(word) ? kind : []));
 const namespaceOf = (text: string): string =>
   /\s(-A|--all-namespaces)\b/.test(text) ? "" : (/ -n (\S+)/.exec(text)?.[1] ?? "default");
 const isIn = (ns: string, each: { ns: string }): boolean => !ns || !each.ns || each.ns === ns;
+const isOfApp = ({ labels, workload }: Sighting, app: string): boolean =>
+  (labels?.app ?? workload?.split("/")[1]) === app;
 
 function listingsOf({ text, output, shown = [], at }: Line): Listing[] {
   const words = LISTING.exec(text.replace(/\s+/g, " "))?.[1].split(",") ?? [];
@@ -50,6 +53,18 @@ export class Sight {
 
   constructor(lines: Line[]) {
     for (const line of lines) this.#take(line);
+  }
+
+  /** Return what's still known after a change: no earlier pod, and only the names and the routes of the other objects. */
+  since(changedAt: number): Sight {
+    const later = new Sight([]);
+    later.#listings.push(...this.#listings.filter(({ kind, at }) => kind !== "Pod" || at >= changedAt));
+    for (const [id, each] of this.#objects) {
+      const { kind, key, ns, name, at, rules } = each;
+      if (at >= changedAt) later.#objects.set(id, each);
+      else if (kind !== "Pod") later.#objects.set(id, { kind, key, ns, name, at, rules });
+    }
+    return later;
   }
 
   /** Return the objects of some kinds, in the order of their names. */
@@ -74,6 +89,9 @@ export class Sight {
       this.#listings.push(listing);
       this.#forget((id, each) => each.kind === listing.kind && isIn(listing.ns, each) && !shown.includes(id));
     }
+    const app = APP_LISTING.exec(text)?.[1];
+    if (app && shown.length)
+      this.#forget((id, each) => id.startsWith("Pod/default/") && isOfApp(each, app) && !shown.includes(id));
     for (const id of shown) {
       const [kind, ...path] = id.split("/");
       const names = { kind, key: path.join("/"), ns: path.length > 1 ? path[0] : "", name: path.at(-1)! };
