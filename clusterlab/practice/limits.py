@@ -52,8 +52,14 @@ PREVIEWS_PER_HOUR = 1_000
 STEP_KEPT_S = 1_800
 """How long the steps of a day's test are kept for the next test of the same shop."""
 
-STEP_BYTES_MAX, LARGE_STEPS_MAX = 128 * 1024, 500
+STEP_BYTES_MAX = 128 * 1024
+"""A larger step is computed again instead."""
+
+LARGE_STEPS_MAX = 500
 """A shop has three large steps: its new lab, its calm lab and a recording. Together, they can't fill Redis."""
 
-SMALL_STEP_BYTES_MAX, SMALL_STEPS_MAX = 2 * 1024, 5_000
+SMALL_STEP_BYTES_MAX = 2 * 1024
+"""A step up to this size, such as a trial's result, counts as small."""
+
+SMALL_STEPS_MAX = 5_000
 """A shop has a small step for each of its trials."""

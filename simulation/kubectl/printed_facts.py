@@ -5,7 +5,7 @@ punctuation and case, so only the words are compared.
 """
 
 import re
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import pairwise
 from typing import Any
 
@@ -99,7 +99,7 @@ def facts_field(world: World, shown: Collection[str], output: Iterable[str]) -> 
     return {"facts": {id: facts for id, facts in found.items() if facts}}
 
 
-def _read_containers(containers: list[Container], printout: Printout) -> Facts:
+def _read_containers(containers: Sequence[Container], printout: Printout) -> Facts:
     ports = [each.container_port for container in containers for each in container.ports]
     has_ports = ports and all(printout.keep(e, f"{e}/TCP", f"containerPort {e}") for e in ports)
     has_images = all(printout.has(each.image) and printout.has(each.name) for each in containers)

@@ -122,7 +122,7 @@ function Rows({ desk }: { desk: Desk }): VNode {
             <summary>
               {time(line.at)} <code>{line.text}</code>
             </summary>
-            <Output diagnosis={diagnosis} line={line} />
+            <RowPicker diagnosis={diagnosis} line={line} />
           </details>
         ))}
     </>
@@ -130,7 +130,7 @@ function Rows({ desk }: { desk: Desk }): VNode {
 }
 
 /** The rows are radio buttons, so the keyboard passes a long output with one Tab. */
-function Output({ diagnosis, line }: { diagnosis: Diagnosis; line: Line }): VNode {
+function RowPicker({ diagnosis, line }: { diagnosis: Diagnosis; line: Line }): VNode {
   const rows = line.output.split("\n").filter((row) => row.trim());
   const [picked, setPicked] = useState(-1);
   return (
