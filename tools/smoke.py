@@ -44,15 +44,15 @@ def find(pattern: str, page: str) -> str:
     return found[1]
 
 
-def watch_lab(site: str, path: str) -> None:
-    """Connect to a lab's WebSocket, and wait for a snapshot of its cluster."""
+def watch_lab(site: str, path: str, table: str = "machine") -> None:
+    """Connect to a lab's WebSocket, and wait for a snapshot that has a table."""
     url = site.replace("http", "ws", 1) + path
     with connect(url, additional_headers={"Origin": site}, open_timeout=PATIENCE_S) as socket:
 
         def is_snapshot() -> bool:
             raw = socket.recv(PATIENCE_S)
             message = json.loads(zlib.decompress(raw) if isinstance(raw, bytes) else raw)
-            return message["t"] == "snapshot" and "worker-1" in str(message["state"])
+            return message["t"] == "snapshot" and table in message["state"]
 
         wait_for("a snapshot", is_snapshot)
 
@@ -83,7 +83,8 @@ def check_site(site: str) -> None:
             raise RuntimeError("The workers couldn't prepare the alert.")
         return state.get("lab")
 
-    watch_lab(site, wait_for("the alert's lab", get_lab)["ws"])
+    # An alert's socket only says how its customers fare.
+    watch_lab(site, wait_for("the alert's lab", get_lab)["ws"], "route")
 
 
 if __name__ == "__main__":
