@@ -56,7 +56,7 @@ BREAK_APPS = (
 ALERT_LINK = "/on-call/cant-pay/3"
 INVESTIGATION = {
     "kubectl get services": "CLUSTER-IP",
-    "kubectl get pods": "RESTARTS",
+    "kubectl get pods -o wide": "RESTARTS",
     "kubectl describe service pay": "Endpoints:",
 }
 """Each command, and a part of its output."""

@@ -38,6 +38,7 @@ evidence: helm get values shop --revision 1
 shortest: [kubectl get deployments, helm history shop, helm get values shop --revision 1, helm get values shop]
 may_break:
   published helm.shop.local: The release had this host before the alert.
+  drifted spec.replicas: Scaling by hand is a fair first step, and `relapse` shows that it doesn't last.
 repair: ["helm upgrade shop clusterlab/shop --reuse-values --set replicaCount={pods}"]
 also:
   - [helm rollback shop 1]
