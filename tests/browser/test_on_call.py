@@ -152,10 +152,10 @@ def test_an_investigation_survives_a_lost_connection_an_undo_and_a_reload(visit)
     visitor.enter_command("kubectl delete service pay")
     expect(page.locator("#graph [data-marker=own]")).to_have_count(1)
     expect(page.locator("#graph [data-level]")).to_have_text(["100%"])
+    press(page, "Hint", "Light the whole shop")
+    expect(page.locator("#scene [data-kind=Deployment]")).to_have_count(3)
     press(
         page,
-        "Hint",
-        "Show where to look",
         "Point at the evidence",
         "Show the repair",
         "Undo my changes and run the repair",

@@ -152,7 +152,7 @@ def _build_text(case: Case, language: str) -> TaskText:
             )
             for name, found in misses.items()
         }
-        hints = [gettext("Show where to look"), text.hint, text.repair]
+        hints = [gettext("Light the whole shop"), text.hint, text.repair]
     return TaskText(
         title=text.title,
         summary=text.goal.replace("`", ""),

@@ -7,6 +7,7 @@ import { t } from "../../words.js";
 import builderStyles from "../lesson/builder/builder.module.css";
 import { CommandBuilder } from "../lesson/builder/command-builder.tsx";
 import type { Desk } from "./desk.ts";
+import { COMMANDS } from "./night/parts.ts";
 import styles from "./on-call.module.css";
 import { keepValid, linesAbout, nextPieces, wordsOf } from "./pieces.ts";
 import { kindName } from "./suspects.ts";
@@ -47,15 +48,17 @@ export function Builder({ desk, alert }: { desk: Desk; alert: Alert }): VNode {
 export function Hints({ desk }: { desk: Desk }): VNode {
   const { investigation } = desk;
   const { taken, allowed, start, evidence, repair } = investigation.state.hints;
-  const offers = [t("Show where to look"), t("Point at the evidence"), t("Show the repair")];
+  const offers = [t("Light the whole shop"), t("Point at the evidence"), t("Show the repair")];
   const offer = offers.slice(0, allowed)[taken];
   const { can_undo: hasChanged } = investigation.state;
   const repairLabel = hasChanged ? t("Undo my changes and run the repair") : t("Run the repair");
   function run(lines: string[], startsOver: boolean): void {
     if (startsOver) desk.undo(true);
-    // The first hint's line lights the picture, and the others' output has to be read.
-    if (taken === 1) for (const line of lines) desk.look(line);
-    else desk.run(...lines);
+    desk.run(...lines);
+  }
+  function take(): void {
+    investigation.act("hint", { number: taken + 1 });
+    if (!taken) for (const line of Object.values(COMMANDS)) desk.look(line);
   }
   const advice = ({ text, lines }: Advice, label: string, startsOver = false) => (
     <>
@@ -77,7 +80,7 @@ export function Hints({ desk }: { desk: Desk }): VNode {
         advice({ ...start, text: t("Start with the {kind} objects.", { kind: kindName(start.kind) }) }, t("Run"))}
       {repair ? advice(repair, repairLabel, hasChanged) : evidence && advice(evidence, t("Run"))}
       {offer && (
-        <Button key={taken} onClick={() => investigation.act("hint", { number: taken + 1 })}>
+        <Button key={taken} onClick={take}>
           {offer}
         </Button>
       )}
