@@ -149,7 +149,10 @@ class LabConsumer(SequentialConsumer):
         if not self.restrictions.is_stale:
             return False
         get_hub().restrictions_due.set()
-        return not self.restrictions.protection.is_on
+        # The page hears of a protection before it gets the first frame without causes.
+        return not (
+            self.restrictions.protection.is_on and self.told_restrictions.get("is_protected")
+        )
 
     async def _join(self, epoch: int, seq: int) -> None:
         """Subscribe to the lab's frames. On failure, close the socket, and the page will reconnect."""
