@@ -7,6 +7,7 @@ import { phone } from "../../core/screen.ts";
 import { t } from "../../words.js";
 import { buttonWords } from "./button-words.ts";
 import { sinceAlert } from "./clock.ts";
+import { COMMANDS } from "./night/parts.ts";
 import styles from "./review.module.css";
 import type { Replay } from "./replay.ts";
 import type { Mark, MarkedLine } from "./types.ts";
@@ -32,6 +33,14 @@ function clueRows(line: MarkedLine): string[] {
   return [...new Set(line.clues.map(([from, to]) => characters.slice(from, to).join("").replace(/\s+/g, " ")))];
 }
 
+/** Return whether a line that has a button ran without its own tap. A card runs its lines again, and the first hint runs each part's. */
+function isAutomatic(lines: MarkedLine[], index: number): boolean {
+  const [{ text }, hinted] = [lines[index], Object.values(COMMANDS)];
+  const start = index - hinted.indexOf(text);
+  const isHinted = hinted.every((each, i) => lines[start + i]?.text === each) && hinted.includes(text);
+  return isHinted || lines.findIndex((each) => each.text === text) < index;
+}
+
 export function Transcript({ replay, since }: { replay: Replay; since: number }): VNode {
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
@@ -49,18 +58,8 @@ export function Transcript({ replay, since }: { replay: Replay; since: number })
         const isSelected = index === replay.index;
         const quotes = clueRows(line).filter((row) => !quoted.has(row) && quoted.add(row));
         const words = buttonWords(line.text);
-        // A card runs its lines again by itself.
-        const isRepeat = replay.lines.findIndex(({ text }) => text === line.text) < index;
-        if (
-          words &&
-          isRepeat &&
-          !isSelected &&
-          !line.is_undone &&
-          !quotes.length &&
-          line.marks.every((mark) => mark === "clue") &&
-          !line.notes.length
-        )
-          return null;
+        const isTelling = isSelected || line.is_undone || quotes.length > 0 || line.notes.length > 0;
+        if (words && !isTelling && isAutomatic(replay.lines, index)) return null;
         return (
           <li key={line.key} data-selected={isSelected || undefined} data-undone={line.is_undone || undefined}>
             <button type="button" aria-expanded={isSelected} onClick={() => replay.seek(index)}>
