@@ -32,6 +32,7 @@ def test_two_students_diagnose_an_alert_and_the_projector_charts_their_answers(v
         expect(student.page.locator("[data-kind=Dark][data-key=pods]")).to_be_visible()
 
     for student in (mina, joon):
+        student.page.locator("#result").click()
         student.page.locator("#terminal").click()
         student.page.keyboard.type("kubectl get service,deployment\n")
     joon.page.keyboard.type("kubectl set selector service pay app=pay\n")

@@ -21,7 +21,8 @@ def orders_trial() -> Trial:
 
 
 def test_a_case_opens_with_its_symptom_and_without_its_commands() -> None:
-    case = load_case("missing-orders", "scaled-down", 1)
+    # With this seed, no innocent change comes just before the errors, so the guilty one is logged.
+    case = load_case("missing-orders", "scaled-down", 6)
 
     opening = open_case(case)
 
