@@ -189,6 +189,18 @@ def test_sixty_workloads_with_long_names_fit_and_can_be_searched(
     visitor.page.get_by_role("searchbox").fill("shop.local")
     expect(apps.locator("[data-app][role=group]")).to_have_count(3)
     assert visitor.axe_violations() == []
+    visitor.page.get_by_role("searchbox").fill("no-such-app")
+    expect(apps).to_contain_text("No apps match" if lang == "en" else "앱이 없어요")
+
+
+def test_a_view_that_is_reconnecting_does_not_blame_a_search(visit: Visit) -> None:
+    lab = RecordedLab(visit(panels="", bypass_csp=True))
+    apps = show_apps(lab.visitor)
+
+    lab.reconnect()
+
+    expect(apps.locator("[data-app]")).to_have_count(0)
+    expect(apps).not_to_contain_text("No apps match")
 
 
 def test_each_kind_of_broken_link(visit: Visit) -> None:

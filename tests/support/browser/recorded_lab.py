@@ -44,6 +44,11 @@ class RecordedLab:
         self.page.evaluate("frame => recordedSocket.deliver(frame)", self._record_frame())
         self.page.evaluate(SETTLE)
 
+    def reconnect(self) -> None:
+        """Show a new socket's first frame, which comes before the page has subscribed to any topic."""
+        self._frames = FrameFolder(self.engine)
+        self.show()
+
     def _record_frame(self) -> str:
         state = self._frames.snapshot()
         return _encode(t="snapshot", epoch=0, seq=0, at=self.engine.now, state=state, pace=PAUSED)
