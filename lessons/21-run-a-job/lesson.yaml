@@ -156,11 +156,11 @@ steps:
       goal: >-
         object("CronJob", "pack").spec.jobTemplate.spec.completions == 6
         && object("CronJob", "pack").spec.jobTemplate.spec.parallelism == 3
-        && object("CronJob", "pack").spec.schedule.matches("(?i)^ *30 +0?3 +([*?]|1-31)(/1)? +([*?]|1-12|jan-dec)(/1)? +([*?]|0-6|sun-sat)(/1)? *$")
+        && schedule("pack") == {"first": "03:30", "shortest": 1440, "longest": 1440}
       near:
         other-time: >-
           object("CronJob", "pack").spec.schedule != "0 9 1 * *"
-          && !object("CronJob", "pack").spec.schedule.matches("(?i)^ *30 +0?3 +([*?]|1-31)(/1)? +([*?]|1-12|jan-dec)(/1)? +([*?]|0-6|sun-sat)(/1)? *$")
+          && schedule("pack") != {"first": "03:30", "shortest": 1440, "longest": 1440}
         counts: >-
           object("CronJob", "pack").spec.jobTemplate.spec.completions != 6
           || object("CronJob", "pack").spec.jobTemplate.spec.parallelism != 3

@@ -15,7 +15,7 @@ checks:
   scheduled:
     points: 1
     expect: >-
-      object("CronJob", "{app}").spec.schedule.matches("^ *([*]|0-59)(/1)?( +[*?](/1)?)+ *$")
+      schedule("{app}").longest == 1
       && !object("CronJob", "{app}").spec.suspend
     within: 1s
     values: {schedule: 'object("CronJob", "{app}").spec.schedule'}
