@@ -17,11 +17,13 @@ SMALL_CONTROLS = """() => [...document.querySelectorAll(":is(.top, #controls) :i
   .filter((each) => each.checkVisibility() && Math.min(each.offsetWidth, each.offsetHeight) < 40)
   .map((each) => each.outerHTML)"""
 COUNT_DRAWING = """() => {
-  const counts = { frames: 0, mutations: 0 };
+  const counts = { frames: 0, mutations: [] };
   const request = requestAnimationFrame;
   window.requestAnimationFrame = (callback) => (counts.frames += 1, request(callback));
-  // Preact rewrites empty text nodes, which paints nothing.
-  new MutationObserver((changes) => (counts.mutations += changes.filter((each) => each.target.data !== "").length))
+  // Preact rewrites empty text nodes, and the announcer removes what it has said. Neither paints anything.
+  const isPainted = ({ target }) => target.data !== "" && !target.matches?.(".announcer");
+  const describe = ({ target, type, attributeName }) => `${attributeName ?? type} of ${target.data ?? target.cloneNode().outerHTML}`;
+  new MutationObserver((changes) => counts.mutations.push(...changes.filter(isPainted).map(describe)))
     .observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
   return counts;
 }"""
@@ -222,14 +224,16 @@ def test_a_paused_lab_draws_no_frames(visit):
     page = learner.page
     page.clock.install()
     learner.open_lab()
-    page.wait_for_load_state("networkidle")
+    # The crowd's painter is the last part to load.
+    page.locator("[data-travelers][width]").wait_for(state="attached")
     learner.sync()
     page.clock.run_for(2_000)
+    learner.sync()
     counts = page.evaluate_handle(COUNT_DRAWING)
 
     page.clock.run_for(2_000)
 
-    assert counts.json_value() == {"frames": 0, "mutations": 0}
+    assert counts.json_value() == {"frames": 0, "mutations": []}
     page.wait_for_function("() => document.getAnimations().every((a) => a.playState !== 'running')")
     learner.control("order", {"do": "power-off", "node": "worker-3"})
     learner.advance(1)
