@@ -81,17 +81,19 @@ def test_the_check_notices_style_variables_without_a_value(open_gallery: OpenGal
     }  # fmt: skip
 
 
+@pytest.mark.parametrize("turn", [0, pytest.param(1, marks=pytest.mark.soak)])
 @pytest.mark.parametrize(("language", "theme"), [("en", "light"), ("ko", "dark")])
 def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
-    open_gallery: OpenGallery, language: str, theme: str
+    open_gallery: OpenGallery, language: str, theme: str, turn: int
 ) -> None:
+    """The languages take turns with a case's screens, and the soak swaps them."""
     page = open_gallery("laptop", language)
     page.evaluate("theme => (document.documentElement.dataset.theme = theme)", theme)
 
     problems = {
         (case, screen): found
-        for case in CASES
-        for screen, size in STAGES.items()
+        for number, case in enumerate(CASES, turn + (language == "ko"))
+        for screen, size in list(STAGES.items())[number % 2 :: 2]
         if (found := page.evaluate("place => gallery.checkCase(...place)", [case, size]))
     }
 
@@ -211,7 +213,8 @@ def positions_of(page: Page, lesson: str) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    ("lesson", "language"), [("a-node-dies", "en"), ("you-only-say-how-many", "ko")]
+    ("lesson", "language"),
+    [pytest.param("a-node-dies", "en", marks=pytest.mark.soak), ("you-only-say-how-many", "ko")],
 )
 def test_a_recorded_lesson_is_announced_step_by_step_without_a_flood(
     open_gallery: OpenGallery, lesson: str, language: str
@@ -245,7 +248,8 @@ def test_a_recorded_lesson_is_announced_step_by_step_without_a_flood(
 
 
 @pytest.mark.parametrize(
-    ("lesson", "language"), [("a-node-dies", "ko"), ("you-only-say-how-many", "en")]
+    ("lesson", "language"),
+    [pytest.param("a-node-dies", "ko", marks=pytest.mark.soak), ("you-only-say-how-many", "en")],
 )
 def test_a_recorded_lesson_can_be_used_in_a_zoomed_window(
     open_gallery: OpenGallery, lesson: str, language: str

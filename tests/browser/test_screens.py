@@ -186,7 +186,10 @@ def check_a_crowded_cluster_fits_on_every_screen(lab: RecordedLab) -> None:
 
 @pytest.mark.parametrize(
     ("lang", "scheme", "editor"),
-    [("ko", "light", "YAML 편집기"), ("en", "dark", "YAML editor")],
+    [
+        ("ko", "light", "YAML 편집기"),
+        pytest.param("en", "dark", "YAML editor", marks=pytest.mark.soak),
+    ],
     ids=["ko", "en"],
 )
 def test_the_lab_fits_every_screen_and_is_accessible(

@@ -29,7 +29,9 @@ def see_worker(visitor, name):
     expect(visitor.page.locator(f"#scene [data-node={name}]")).to_be_in_viewport(ratio=0.9)
 
 
-@pytest.mark.parametrize(("width", "height"), [(1366, 650), (390, 664)])
+@pytest.mark.parametrize(
+    ("width", "height"), [pytest.param(1366, 650, marks=pytest.mark.soak), (390, 664)]
+)
 def test_a_visitor_goes_from_the_home_page_through_two_levels_without_typing(visit, width, height):
     visitor = visit(width=width, height=height, bypass_csp=True)
     page = visitor.page

@@ -121,12 +121,12 @@ def test_a_random_visit_to_each_small_starting_point_breaks_no_law():
 
 @pytest.mark.slow
 def test_overlapping_failures_in_each_shop_break_no_law():
-    assert check(map(overlapping_visit, range(5))) == 0
+    assert check(map(overlapping_visit, range(2, 5))) == 0
 
 
 @pytest.mark.slow
 def test_weak_and_protected_apps_break_no_law():
-    assert check(map(weakness_visit, range(3))) == 0
+    assert check(map(weakness_visit, range(1))) == 0
 
 
 @pytest.mark.slow
@@ -142,9 +142,9 @@ def test_many_random_visits_break_no_law():
 
 @pytest.mark.soak
 def test_many_weak_and_protected_apps_break_no_law():
-    assert check(map(weakness_visit, range(3, 40))) == 0
+    assert check(map(weakness_visit, range(1, 40))) == 0
 
 
 @pytest.mark.soak
 def test_many_overlapping_failures_break_no_law():
-    assert check(map(overlapping_visit, range(5, 85))) == 0
+    assert check(map(overlapping_visit, [0, 1, *range(5, 85)])) == 0

@@ -23,7 +23,7 @@ from tests.support.server.on_call import Responder, link_to
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 CAUSES = [(alert.name, each.name) for alert in list_alerts() for each in alert.causes]
 READS = re.compile(r"kubectl (get|describe|logs|top|auth|rollout history) ")
-SEEDS = [1, 2, 3, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(4, 31))]
+SEEDS = [1, 2, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(3, 31))]
 UNDO, REPAIR = "undo", "repair"
 MANIFESTS = [
     "{apiVersion: v1, kind: ConfigMap, metadata: {name: notes}}",

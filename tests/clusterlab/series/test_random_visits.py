@@ -21,6 +21,7 @@ from simulation.scenarios.script import ScriptError
 from tests.support.server.candidate import Candidate, run_jobs
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+SEEDS = [1, *(pytest.param(seed, marks=pytest.mark.soak) for seed in (0, 2))]
 VISITS = 12
 JOB_VISITS = 8
 REPORTS = {"en": {"headline": "Won"}}
@@ -75,7 +76,7 @@ class Tab:
             self.files["shop.yaml"] = shop
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", SEEDS)
 def test_no_visit_loses_a_winning_line_or_closes_the_next_day(client, settings, seed):
     settings.LABS_PER_HOUR, dice = 1000, random.Random(seed)
     names = [each.name for each in registry.all_days()]
@@ -128,7 +129,7 @@ def solve_job(page: Candidate) -> str:
     )
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", SEEDS)
 def test_no_visit_loses_a_passing_line_or_closes_the_next_job(client, settings, seed):
     settings.LABS_PER_HOUR, dice = 1000, random.Random(seed)
     tabs, won_words, furthest = {}, set(), -1
