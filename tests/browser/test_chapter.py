@@ -41,7 +41,7 @@ def test_a_phone_follows_three_scenes_through_reloads_and_keeps_its_votes(visit:
     for title, kind, choice in SCENES:
         console.locator("#go-to").click()
         console.locator("#dialog").get_by_role("button", name=title).click()
-        expect(phone.get_by_text(title, exact=True)).to_be_visible()
+        expect(phone.get_by_role("heading", name=title, exact=True)).to_be_visible()
         expect(phone.locator(f"#place [data-kind={kind}]").first).to_be_visible()
         press(console, "Ask")
         phone.locator(f"input[value={choice}]").check(force=True)
