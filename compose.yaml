@@ -1,4 +1,4 @@
-# A full deployment: web server, lab hosts, background workers, Valkey and Postgres. See docs/running.md.
+# A full deployment: web server, lab hosts, background workers, Valkey and Postgres. See docs/installing.md.
 x-app: &app
   build: .
   # Set APP_IMAGE to use an image from a registry instead of building one.

@@ -25,7 +25,7 @@ ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FOLDER = os.path.join(ROOT, ".venv")
 NOT_ON_WINDOWS = (
     "ClusterLab doesn't run directly on Windows, so use WSL 2 or Docker Desktop "
-    "as described in docs/running.md."
+    "as described in docs/running.md and docs/installing.md."
 )
 PIP_INSTALL = ("-m", "pip", "install", "--quiet", "--disable-pip-version-check")
 UV = "uv==0.14.1"

@@ -1,4 +1,4 @@
-# Runs the same processes as compose.yaml. See "On Kubernetes" in docs/running.md.
+# Runs the same processes as compose.yaml. See "On Kubernetes" in docs/installing.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: clusterlab

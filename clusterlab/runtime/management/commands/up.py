@@ -54,7 +54,7 @@ PREPARE_AFTER_S = 30
 server that shares its physical core."""
 NOT_ON_WINDOWS = (
     "ClusterLab doesn't run directly on Windows, so use WSL 2 or Docker Desktop "
-    "as described in docs/running.md."
+    "as described in docs/running.md and docs/installing.md."
 )
 WSL_WARNING = (
     "  Phones can't reach this address if it belongs to WSL's private network.\n"
