@@ -1,4 +1,4 @@
-"""Backing up, updating and going back, by the commands of docs/updating.md."""
+"""Backing up, updating and going back, by the commands of docs/backups.md and docs/updating.md."""
 
 import os
 import shlex
@@ -186,12 +186,12 @@ def test_a_running_site_is_backed_up_updated_and_rolled_back(checkout: Checkout)
     instructor = signed_in_instructor(checkout)
 
     with pytest.raises(AssertionError, match="SECRET_KEY has another value"):
-        checkout.type([f"SECRET_KEY=other {line}" for line in commands("make run", "Back up")])
-    checkout.type(commands("make run", "Back up"))
+        checkout.type([f"SECRET_KEY=other {line}" for line in commands("backups.md", "Back up")])
+    checkout.type(commands("backups.md", "Back up"))
     assert lab.ask({"do": "power-off", "node": "worker-1"})["t"] == "applied"
     checkout.stop()
     release_a_later_one(checkout.folder.parent / "project")
-    checkout.type(commands("make run", "Update"))
+    checkout.type(commands("updating.md", "With `make run`"))
     checkout.shell(
         'Student.objects.get(name="Student 01").delete(); AuthoredTask.objects.get().delete()'
     )
@@ -200,7 +200,7 @@ def test_a_running_site_is_backed_up_updated_and_rolled_back(checkout: Checkout)
     checkout.type(["git checkout HEAD~"])
     with pytest.raises(AssertionError, match="The data comes from a newer release"):
         checkout.run()
-    checkout.type(["git switch -", *commands("make run", "Go back")])
+    checkout.type(["git switch -", *commands("updating.md", "Go back with `make run`")])
     back = seen(checkout, lab)
 
     assert later == (["worker-1", "worker-3"], True), "all that was stored is there"

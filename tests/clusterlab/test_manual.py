@@ -72,7 +72,7 @@ def test_links_from_the_sites_pages_lead_to_a_heading(client):
     templates = "".join(each.read_text("utf-8") for each in ROOT.glob("templates/**/*.html"))
     links = re.findall(r"([\w-]+\.md)(?:\" %})?#([\w-]+)", templates)
 
-    assert ("updating.md", "if-a-backup-fails") in links
+    assert ("backups.md", "if-a-backup-fails") in links
     for name, anchor in links:
         assert f'id="{anchor}"' in client.get(f"/manual/{name}").text, (name, anchor)
 

@@ -195,10 +195,10 @@ class ComposeSite:
         self.run(f"cd '{ROOT}' && {sys.executable} manage.py {arguments}")
 
     def back_up(self) -> None:
-        self.run("\n".join(commands("compose.yaml", "Back up")))
+        self.run("\n".join(commands("backups.md", "Back up Postgres")))
 
     def go_back(self, backup: Path) -> None:
-        recipe = "\n".join(commands("compose.yaml", "Go back"))
+        recipe = "\n".join(commands("backups.md", "Restore Postgres"))
         self.run(recipe.replace("../clusterlab-backup-DATE-TIME", str(backup)))
 
 

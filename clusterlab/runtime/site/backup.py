@@ -18,7 +18,7 @@ DATABASE = "clusterlab.sqlite3"
 SECRET = "secret"
 OWNER_ONLY = 0o600
 BUSY_TIMEOUT_S = 60
-USE_PG_DUMP = "For Postgres, use pg_dump and pg_restore as described in docs/updating.md."
+USE_PG_DUMP = "For Postgres, use pg_dump and pg_restore as described in docs/backups.md."
 
 
 def require_default_database() -> None:

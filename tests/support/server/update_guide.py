@@ -1,15 +1,14 @@
-"""The commands of docs/updating.md, as they are typed there."""
+"""The commands of docs/backups.md and docs/updating.md, as they are typed there."""
 
 import re
 
 from tests.support.server.running import ROOT
 
-PAGE = ROOT / "docs" / "updating.md"
 
-
-def commands(way: str, act: str) -> list[str]:
-    """Return the first block of commands under a heading such as "Back up with `make run`"."""
-    section = PAGE.read_text().split(f"### {act} with `{way}`\n")[1].split("\n##")[0]
+def commands(page: str, heading: str) -> list[str]:
+    """Return the first block of commands under a heading in one of the manual's pages."""
+    text = (ROOT / "docs" / page).read_text("utf-8")
+    section = text.partition(f"## {heading}\n")[2].partition("\n##")[0]
     block = re.search(r"```sh\n(.*?)```", section, re.DOTALL)
-    assert block, f"{PAGE} says nothing about how to {act} with {way}"
+    assert block, f"{page} has no commands under {heading!r}"
     return block[1].replace("&&\n", "&& ").splitlines()

@@ -53,7 +53,7 @@ def _refuse_newer_data() -> None:
     raise CommandError(
         f"The data comes from a newer release of ClusterLab{name}, so this one can't use it. "
         "Nothing was changed. Install the newer release, or restore a backup from before the "
-        'update (see "Go back" in docs/updating.md).'
+        "update, as described in docs/updating.md."
     )
 
 
