@@ -41,7 +41,7 @@ IN_VIEW = replace(OPEN)
 """The view or consumer closes a part of what it serves, because only it can tell which."""
 
 TRACE = CLOSED.with_error(gettext_noop("Traces aren’t available during an exam."))
-NOTES = CLOSED.with_error(gettext_noop("Your notes aren’t available during an exam."))
+NOTES = CLOSED.with_error(gettext_noop("Your cheat sheet isn’t available during an exam."))
 ON_CALL = CLOSED.with_error(gettext_noop("On call isn’t available during an exam."))
 REVIEW = CLOSED_POST.with_error(gettext_noop("Reviews aren’t available during an exam."))
 

@@ -1,4 +1,4 @@
-"""Views for a lab's chaos test and for What if. Any link can see the results, but a viewer can't start anything."""
+"""Views for a lab's chaos test and for Copy lab. Any link can see the results, but a viewer can't start anything."""
 
 from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse

@@ -41,7 +41,7 @@ def test_a_challenge_is_failed_watched_and_passed(visit: Visit) -> None:
     assert re.search("Challenge passed.*Button: Continue", listener.hear("Button: Continue"))
     expect(page.locator("#replay")).to_have_count(0)
     expect(page.locator("#win h2")).to_have_text(re.compile(r"You saved [\d,]+ payments"))
-    expect(page.locator("#costs")).to_contain_text("Best known")
+    expect(page.locator("#costs")).to_contain_text("Lowest known")
     assert visitor.axe_violations() == []
     page.get_by_text("Tests and one solution").click()
     serving.get_by_role("button", name="Watch").click()
@@ -128,15 +128,15 @@ def test_a_hint_that_is_already_done_is_skipped_and_the_command_is_noted(visit: 
 
 
 def check_a_command_comes_back_from_the_notes(visitor: Visitor) -> None:
-    page, notes = visitor.page, visitor.page.get_by_role("complementary", name="Your notes")
-    page.get_by_role("button", name="Notes").click()
+    page, notes = visitor.page, visitor.page.get_by_role("complementary", name="Cheat sheet")
+    page.get_by_role("button", name="Cheat sheet").click()
     notes.get_by_role("searchbox").fill("QUICK delete")
     notes.get_by_role("button", name="Use").click()
     expect(page.locator("#terminal textarea")).to_have_value(
         "kubectl delete clusterrolebinding quick-fix"
     )
     notes.get_by_role("searchbox").fill("rollout")
-    expect(notes).to_contain_text("Nothing in your notes matches.")
+    expect(notes).to_contain_text("Nothing in your cheat sheet matches.")
 
 
 def test_a_phone_has_keys_for_yaml(visit: Visit) -> None:

@@ -53,7 +53,7 @@ def test_a_fix_is_compared_with_the_failure_and_what_if_goes_back(visit):
     page.locator("#timeline").press("Home")
     expect(page.locator(pay)).to_have_count(1)
     with page.expect_popup() as opened:
-        page.get_by_role("button", name="What if…").click()
+        page.get_by_role("button", name="Copy lab").click()
     fork = Visitor(visitor.site, opened.value).wait_for_lab()
     expect(fork.page.locator(pay)).to_have_count(1)
     assert fork.page.url != page.url

@@ -61,5 +61,5 @@ def test_the_class_follows_the_chaos_test_and_sees_a_students_design(visit, site
     expect(projector.locator("#diagram")).to_be_visible()
     lab.locator("#faults summary").click()
     with page.expect_popup() as opened:
-        lab.get_by_role("button", name="What if…").click()
+        lab.get_by_role("button", name="Copy lab").click()
     expect(opened.value.locator("[data-kind=Pod][data-key^='default/pay-']")).to_have_count(1)

@@ -134,7 +134,7 @@ def check_the_plain_picture_is_remembered_and_keeps_the_routes(learner: Visitor)
     pods = sorted(read_all(routes, "each.dataset.toPod"))
     expect(page.locator("#scene[data-shop] [data-dots]")).to_have_count(0)
 
-    for name in ("Menu", "Accessibility", "Plain picture"):
+    for name in ("Menu", "Accessibility", "Plain diagram"):
         page.get_by_role("button", name=name, exact=True).click()
     expect(page.locator("#scene:not([data-shop]) [data-dots]")).to_have_count(1)
     page.reload()

@@ -58,7 +58,7 @@ def test_a_visitor_goes_from_the_home_page_through_two_levels_without_typing(vis
     read(visitor, "1 of 1.25 cores", "#budget")
     press(visitor, "Break it again")
     read(visitor, "The other pay pod took over.")
-    read(visitor, re.compile(r"Before7,\d{3}Now0.*The best known cost"), "#receipt")
+    read(visitor, re.compile(r"Before7,\d{3}Now0.*The lowest known cost"), "#receipt")
     assert visitor.axe_violations() == []
 
     press(visitor, "All tasks")
@@ -136,7 +136,7 @@ def test_homework_has_a_checklist_and_the_chaos_test(visit: Visit) -> None:
     page = visitor.page
     page.get_by_role("button", name="Start").click()
     task, chaos = page.locator("#task"), page.locator("#chaos")
-    expect(task).to_contain_text("Your CPU: 1250m · Budget: 1250m · Best known: 1000m")
+    expect(task).to_contain_text("Your CPU: 1250m · Budget: 1250m · Lowest known cost: 1000m")
     expect(task).not_to_contain_text("The only pay pod")
     page.get_by_role("button", name="Check now").click()
     expect(chaos).to_have_attribute("data-status", "failed")
@@ -161,7 +161,7 @@ def test_homework_has_a_checklist_and_the_chaos_test(visit: Visit) -> None:
     page.get_by_role("tab", name="Terminal").click()
     visitor.wait_for_prompt()
     visitor.enter_command("kubectl scale deployment web pay --replicas=2")
-    expect(task).to_contain_text("You matched the best known cost!")
+    expect(task).to_contain_text("You matched the lowest known cost!")
     expect(chaos).to_contain_text("1 fixed, 0 worse")
 
     task.get_by_role("button", name="Watch it survive").click()

@@ -84,7 +84,7 @@ def test_the_first_two_days_and_the_last_on_a_korean_phone_without_typing(visit:
     tap(visitor, "cart", "#piece")
     tap(visitor, "50%", "#dial")
     tap(visitor, "전체 테스트")
-    read(visitor, re.compile(r"지금([\d,]+)이 \1건은 감점하지"), "#receipt")
+    read(visitor, re.compile(r"지금([\d,]+)이 \1건은 판정에서"), "#receipt")
     expect(visitor.node("worker-1")).to_be_visible()
     tap(visitor, "완성한 가게 보기")
     expect(page.locator("main")).to_contain_text("priorityClassName: low")

@@ -17,9 +17,7 @@ spec: {selector: {app: web}, ports: [{port: 80, targetPort: 9000}]}"""
 
 def tap(page: Page, *choices: str) -> None:
     for choice in choices:
-        page.get_by_role("group", name="Pieces").get_by_role(
-            "button", name=choice, exact=True
-        ).tap()
+        page.get_by_role("group", name="Words").get_by_role("button", name=choice, exact=True).tap()
 
 
 def test_a_mistake_shows_in_the_preview_and_is_explained_once_at_its_line(visit: Visit) -> None:
@@ -114,7 +112,7 @@ def test_a_phones_challenge_keeps_its_choices_across_a_reload(visit: Visit) -> N
     page = visit(**PHONE).open_challenge("the-way-in-from-outside")
     file = page.get_by_role("list", name="ingress.yaml")
     for left in range(5, -1, -1):
-        page.get_by_role("group", name="Pieces").get_by_role("button").first.tap()
+        page.get_by_role("group", name="Words").get_by_role("button").first.tap()
         expect(file.get_by_text("___")).to_have_count(left)
     chosen = file.get_by_role("button").all_text_contents()
     page.get_by_role("button", name="Test my solution").tap()
@@ -157,7 +155,7 @@ def test_a_challenges_builder_shows_the_goals_and_runs_its_command_first(visit: 
     visitor = visit(**PHONE)
     page, builder = visitor.page, visitor.page.locator("#pane-builder")
     visitor.open_challenge("change-a-configmap")
-    page.get_by_role("tab", name="Tap to build").tap()
+    page.get_by_role("tab", name="Choose words").tap()
 
     tap(page, "kubectl", "create", "configmap")
     builder.get_by_role("button", name="Remove create").tap()

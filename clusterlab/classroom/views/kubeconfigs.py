@@ -16,7 +16,7 @@ def create_kubeconfig(request: HttpRequest, lab_id: str) -> HttpResponse:
     link = kubeconfigs.find_link(request, lab_id)
     member = _find_student(request, link)
     if link is not None and _is_from_ended_visit(link):
-        text = gettext("Your visit to this lab has ended. Open it again from the class dashboard.")
+        text = gettext("Your visit to this lab has ended. Open it again from the class console.")
         return kubeconfigs.error(text, 403)
     if link is not None and member is not None and member.removed and link.role != Link.OWNER:
         return kubeconfigs.error(gettext("You're no longer in this class."), 403)

@@ -31,7 +31,7 @@ DEFAULT_NOTES = {
     "say": gettext_noop("Give students time to read, and point to what the text describes."),
     "predict": gettext_noop("Ask students to answer on their own. Don’t hint at the answer."),
     "do": gettext_noop("Nothing has changed yet. Ask students what they expect to happen."),
-    "own": gettext_noop("Walk around the room. The dashboard shows who needs help."),
+    "own": gettext_noop("Walk around the room. The console shows who needs help."),
     "run": gettext_noop("Ask a student to describe what’s changing."),
     "see": gettext_noop("The answer is on the screen. Give students time to find it."),
     "verdict": gettext_noop("Ask what made the most popular wrong answer seem right."),

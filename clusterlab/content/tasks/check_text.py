@@ -115,16 +115,16 @@ def describe_cost(task: Task, grade: Grade | None) -> dict[str, str] | None:
 def describe_budget(budget: Budget, cost: int | None, has_passed: bool) -> dict[str, str]:
     """Return a cost beside its budget. Only a design that has passed gets a verdict."""
     template = (
-        gettext("Your CPU: {cost}m · Budget: {limit}m · Best known: {best}m")
+        gettext("Your CPU: {cost}m · Budget: {limit}m · Lowest known cost: {best}m")
         if budget.unit == CPU
-        else gettext("Your workers: {cost} · Budget: {limit} · Best known: {best}")
+        else gettext("Your workers: {cost} · Budget: {limit} · Lowest known cost: {best}")
     )
     if cost is None or not has_passed:
         verdict = ""
     elif cost < budget.best:
-        verdict = gettext("You beat the best known cost!")
+        verdict = gettext("You beat the lowest known cost!")
     elif cost == budget.best:
-        verdict = gettext("You matched the best known cost!")
+        verdict = gettext("You matched the lowest known cost!")
     else:
         verdict = gettext("Can you do it for less?")
     shown = "…" if cost is None else cost

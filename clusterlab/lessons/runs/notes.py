@@ -1,4 +1,4 @@
-"""Your notes: the commands that a learner typed in a lesson, and the manifests and Dockerfiles that they wrote.
+"""The cheat sheet: the commands that a learner typed in a lesson, and the manifests and Dockerfiles that they wrote.
 
 `Run.notes` lists them, the oldest first. A note belongs to one attempt at a step. When an attempt completes the
 step, the commands of the attempts that were given up are dropped.

@@ -1,6 +1,6 @@
 """A hosted lab's history, loaded so that a worker can play it again.
 
-The timeline, What if, traces, Why?, the rematch and replays all load the past here. Another engine could turn
+The timeline, Copy lab, traces, Why?, the rematch and replays all load the past here. Another engine could turn
 the same journal into a different history, so time that ran on an earlier ENGINE is only played if the current
 one arrives at the next stored checkpoint (docs/decisions/0003-history-after-an-update.md).
 """

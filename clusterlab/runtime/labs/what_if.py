@@ -1,4 +1,4 @@
-"""What if: opens any moment of a lab's past as a new lab."""
+"""Copy lab: opens any moment of a lab's past as a new lab."""
 
 from django.db.models import Q
 

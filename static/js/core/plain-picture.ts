@@ -1,4 +1,4 @@
-// The Plain picture switch, which draws requests as dots and leaves out faces and scenery.
+// The Plain diagram switch, which draws requests as dots and leaves out faces and scenery.
 
 import { signal } from "@preact/signals";
 import { onInk } from "../ink.js";

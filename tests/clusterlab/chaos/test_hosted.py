@@ -1,4 +1,4 @@
-"""A hosted lab's chaos test and What if, through their views and the real queue."""
+"""A hosted lab's chaos test and Copy lab, through their views and the real queue."""
 
 import gzip
 import json

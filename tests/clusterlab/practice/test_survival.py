@@ -43,4 +43,4 @@ def test_an_exam_grades_a_challenge_and_only_then_shows_its_cost(monkeypatch):
     run_jobs("tasks")
 
     assert learner.row.points == 4
-    assert "You matched the best known cost!" in learner.client.get(f"{learner.url}/results").text
+    assert "You matched the lowest known cost!" in learner.client.get(f"{learner.url}/results").text

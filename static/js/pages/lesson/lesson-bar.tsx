@@ -27,7 +27,7 @@ export function LessonBar({ player }: { player: Player }): VNode {
         <div class={styles.end}>
           {!done && (
             <button type="button" data-notes aria-pressed={player.hasNotesOpen} onClick={() => player.toggleNotes()}>
-              {t("Notes")}
+              {t("Cheat sheet")}
             </button>
           )}
         </div>

@@ -54,10 +54,10 @@ export function Receipt({ data: { day, budget, lesson }, title, file, report, op
         <p data-announce>
           <b>{describeCost(cost, budget)}</b>
           {cost > budget.best
-            ? t("Best known: {cost}", { cost: describeCost(budget.best, budget) })
+            ? t("Lowest known cost: {cost}", { cost: describeCost(budget.best, budget) })
             : cost < budget.best
-              ? t("Below the best known cost!")
-              : t("The best known cost")}
+              ? t("Below the lowest known cost!")
+              : t("The lowest known cost")}
         </p>
       )}
       {saved && saved.length > 0 && <Excerpt file={file} lines={saved} status={t("Saved from the cluster")} />}

@@ -31,7 +31,7 @@ export class Desk {
   readonly known = new Store("viewer");
   /** The lines that a tap has sent, until they end. */
   @tracked accessor sent: string[] = [];
-  /** Tap to build only offers the lines about this object. */
+  /** "Choose words" only offers the lines about this object. */
   @tracked accessor subject = "";
   /** The pieces of the command that's being built. They outlast a look at the picture. */
   @tracked accessor picked: string[] = [];
@@ -165,7 +165,7 @@ export class Desk {
     this.lab.inputs.add(() => this.investigation.act("answer", { findings }));
   }
 
-  /** Open Tap to build, for one object. */
+  /** Open "Choose words", for one object. */
   build(subject: string): void {
     this.subject = subject;
     this.picked = [];

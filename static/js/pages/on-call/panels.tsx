@@ -1,4 +1,4 @@
-// The tabs beside the terminal: Tap to build and the hints.
+// The tabs beside the terminal: "Choose words" and the hints.
 
 import type { VNode } from "preact";
 import { sentence } from "../../cluster/sentence.tsx";
@@ -31,8 +31,8 @@ export function Builder({ desk, alert }: { desk: Desk; alert: Alert }): VNode {
         words={picked}
         prompt={
           subject
-            ? t("Tap the pieces of a command for {name}.", { name: subject })
-            : t("Tap the pieces of a command, one after another.")
+            ? t("Tap the words of a command for {name}.", { name: subject })
+            : t("Tap the words of a command, one after another.")
         }
         onPick={(next) => (desk.picked = keepValid(lines, next))}
       />

@@ -1,4 +1,4 @@
-// Tap to build, for a list of whole commands: each tap chooses among the commands that are still possible.
+// "Choose words", for a list of whole commands: each tap chooses among the commands that are still possible.
 
 /** Split a line at the spaces outside its quotes. */
 export const wordsOf = (line: string): string[] => line.match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [];

@@ -63,7 +63,7 @@ function Objects({ desk: { diagnosis, lines } }: { desk: Desk }): VNode {
         </Button>
       ))}
       {!objects.length && <p>{t("Look around first. Whatever you find appears here.")}</p>}
-      {objects.length > 0 && !phone.matches && <p>{t("Select it in the picture, or in this list.")}</p>}
+      {objects.length > 0 && !phone.matches && <p>{t("Select it in the diagram, or in this list.")}</p>}
       <div class={styles.objects}>
         {objects.map((id) => (
           <Button key={id} onClick={() => diagnosis.point(selectionOf(id))}>

@@ -12,7 +12,7 @@ export interface Alert {
   /** Set if a course assigned it. */
   assignment_url?: string;
   routes: string[];
-  /** The lines that Tap to build offers. */
+  /** The lines that "Choose words" offers. */
   commands: string[];
 }
 

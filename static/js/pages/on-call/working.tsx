@@ -77,7 +77,7 @@ function toolsOf({ desk, alert }: Props): ToolArea {
   const card = desk.card && <ObjectCard key={desk.card} desk={desk} card={desk.card} />;
   const area = tools.area([
     { id: "card", label: t("Inspector"), content: shown === "card" && card, isUnlisted: true },
-    { id: "builder", label: t("Tap to build"), content: shown === "builder" && <Builder desk={desk} alert={alert} /> },
+    { id: "builder", label: t("Choose words"), content: shown === "builder" && <Builder desk={desk} alert={alert} /> },
     { id: "changes", label: t("Recent changes"), content: <Changes desk={desk} /> },
     { id: "hints", label: t("Hints"), content: <Hints desk={desk} />, isUnlisted: true },
     {

@@ -263,8 +263,8 @@ function Cost({ unit, ...numbers }: NonNullable<Report["budget"]>): VNode {
       <b>{isOver ? t("Over budget") : t("Within budget")}</b>
       {" · "}
       {unit === "cpu"
-        ? t("CPU: {cost}m of {limit}m · Best known: {best}m", numbers)
-        : t("Workers: {cost} of {limit} · Best known: {best}", numbers)}
+        ? t("CPU: {cost}m of {limit}m · Lowest known cost: {best}m", numbers)
+        : t("Workers: {cost} of {limit} · Lowest known cost: {best}", numbers)}
     </p>
   );
 }

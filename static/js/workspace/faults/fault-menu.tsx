@@ -114,7 +114,7 @@ function Choices({ session }: { session: LabSession }): VNode {
       <WhatIfForm store={store}>
         <button type="submit">
           <Copy />
-          {t("What if…")}
+          {t("Copy lab")}
         </button>
       </WhatIfForm>
     </div>

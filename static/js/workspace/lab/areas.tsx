@@ -31,7 +31,7 @@ interface Options {
   /** More buttons for the bar above the picture. */
   buttons?: ComponentChildren;
   hasChaosTest?: boolean;
-  /** Adds the Trace view, What if, and the caption's link to the story. */
+  /** Adds the Trace view, "Copy lab", and the caption's link to the story. */
   hasHistory?: boolean;
 }
 

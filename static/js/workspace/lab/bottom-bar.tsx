@@ -24,7 +24,7 @@ const ADD_NODE = "add node";
 
 interface Props {
   session: LabSession;
-  /** Offers What if and the "Break something" menu. */
+  /** Offers "Copy lab" and the "Break something" menu. */
   hasWhatIf: boolean;
 }
 
@@ -63,7 +63,7 @@ export function BottomBar({ session, hasWhatIf, layer, children }: BarProps): VN
       )}
       {session.hasSidePanel && (
         <>
-          <PanelButton session={session} id="story" label={t("Story")} />
+          <PanelButton session={session} id="story" label={t("History")} />
           <PanelButton session={session} id="terminal" label={t("Terminal")} />
         </>
       )}
@@ -104,7 +104,7 @@ export function PastNotice({
       </Button>
       {hasWhatIf && (
         <WhatIfForm store={store}>
-          <Button type="submit">{t("What if…")}</Button>
+          <Button type="submit">{t("Copy lab")}</Button>
         </WhatIfForm>
       )}
     </div>

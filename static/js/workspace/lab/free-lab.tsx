@@ -17,7 +17,7 @@ import { header } from "./view-bar.tsx";
 export function FreeLab({ session }: { session: LabSession }): VNode {
   const { store } = session.lab;
   const events = store.loaded && <Story session={session}>{!store.clocks && <Suggestion session={session} />}</Story>;
-  const panels: Panel[] = [{ id: "story", label: t("Story"), content: events }];
+  const panels: Panel[] = [{ id: "story", label: t("History"), content: events }];
   const goal = document.getElementById("class-goal")?.innerHTML;
   if (goal)
     panels.unshift({

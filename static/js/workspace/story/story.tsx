@@ -1,4 +1,4 @@
-// The Story panel: what happened, newest first. Every "Why?" in a free lab is answered here.
+// The History tab: what happened, newest first. Every "Why?" in a free lab is answered here.
 
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";

@@ -57,7 +57,7 @@ def test_a_failed_check_names_the_failure_the_cause_and_the_lesson(task, start):
     assert to_plain_text(check["found"]).startswith(f"{node} loses power: The only pay pod")
     assert check["lesson"] == "a-node-dies"
     assert describe_cost(task, grade) == {
-        "numbers": "Your CPU: 750m · Budget: 1250m · Best known: 1000m",
+        "numbers": "Your CPU: 750m · Budget: 1250m · Lowest known cost: 1000m",
         "verdict": "",
     }
 

@@ -40,7 +40,7 @@ def test_week_3_is_three_clicks_from_signing_in_before_the_term() -> None:
 
     assert what == "lesson:nobody-left-to-decide"
     assert plan.course.meetings.get().room_id in plan.client.get(course).text
-    notes = re.search(r'href="([^"]+)">Notes', page)[1]
+    notes = re.search(r'href="([^"]+)">Speaker notes', page)[1]
     for text in (page, plan.client.get(notes).text):
         assert 'href="/replay/scene-consensus/share">Slides' in text
 
@@ -77,7 +77,7 @@ def test_it_says_who_has_done_the_work_that_is_open() -> None:
 def test_an_assistant_gets_the_notes_but_cannot_teach() -> None:
     course = planned(0).course
     page = staff_client(course, ASSISTANT).get(course.week_url).text
-    assert ">Notes" in page and 'value="lesson:' not in page
+    assert ">Speaker notes" in page and 'value="lesson:' not in page
 
 
 @pytest.mark.parametrize("number", ["16", "0", "soon"])

@@ -1,4 +1,4 @@
-"""Your notes hold what a learner typed and wrote."""
+"""The cheat sheet holds what a learner typed and wrote."""
 
 from typing import Any
 

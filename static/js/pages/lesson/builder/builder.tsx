@@ -22,7 +22,7 @@ export function builderPanels(player: Player): Panel[] {
   return [
     {
       id: "builder",
-      label: t("Tap to build"),
+      label: t("Choose words"),
       content: isShown && <Sheet key={state.at} player={player} />,
       isUnlisted: !dock.shown && !challenge,
     },

@@ -52,7 +52,7 @@ export function CommandBuilder({
       <p class="unseen" data-announce>
         {words.join(" ")}
       </p>
-      <div class={styles.tray} role="group" aria-label={t("Pieces")}>
+      <div class={styles.tray} role="group" aria-label={t("Words")}>
         {part.pieces.map((word) => (
           <button key={word} type="button" lang="en" onClick={() => add(word)}>
             {word}

@@ -77,7 +77,7 @@ export function FileLever({ player: { coach, dock }, part }: { player: Player; p
         {line.prefix}
         {chosen}
       </p>
-      <div class={styles.choices} role="group" aria-label={t("Pieces")}>
+      <div class={styles.choices} role="group" aria-label={t("Words")}>
         {line.choices.map((choice, index) => (
           <button
             key={index}

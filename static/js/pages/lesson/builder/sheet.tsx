@@ -70,7 +70,7 @@ function Request({ player }: { player: Player }): VNode {
   const isWithheld = hasAsked && !player.dock.build.parts.length;
   return (
     <p class={styles.request} data-announce>
-      {isWithheld && t("The pieces would give away the solution, which is hidden for now.")}
+      {isWithheld && t("The words would give away the solution, which is hidden for now.")}
     </p>
   );
 }

@@ -1,4 +1,4 @@
-// "Your turn": a challenge's text, its verdict and its help.
+// A challenge's text, its verdict and its help.
 
 import type { VNode } from "preact";
 import { Button } from "../../../ui/button.tsx";
@@ -36,7 +36,7 @@ export function ChallengeText({ player }: { player: Player }): VNode {
     ? t("Your pass is saved")
     : player.hasCurrentTest || player.playback.replay
       ? t("Your last test, on a copy of your lab")
-      : t("Your turn");
+      : t("Challenge");
   const tradeoff = challenge.is_improving && challenge.tradeoff;
   return (
     <div class={styles.challenge}>

@@ -102,7 +102,7 @@ export function Costs({ tradeoff, isImproving }: { tradeoff: Tradeoff; isImprovi
       <dl>
         {!isImproving && cost(t("This try"), latest)}
         {(isImproving || ownBest < latest) && cost(t("Your best"), ownBest)}
-        {cost(t("Best known"), best)}
+        {cost(t("Lowest known"), best)}
       </dl>
       {!isImproving && <p>{verdictOn(tradeoff)}</p>}
     </figure>
@@ -113,5 +113,5 @@ function verdictOn(tradeoff: Tradeoff): ComponentChildren {
   const { latest, best, invitation } = tradeoff;
   if (canImprove(tradeoff)) return plain(invitation);
   if (latest > best) return t("That’s about as good as it gets.");
-  return latest < best ? t("You beat the best known result!") : t("You matched the best known result!");
+  return latest < best ? t("You beat the lowest known result!") : t("You matched the lowest known result!");
 }

@@ -1,4 +1,4 @@
-// Your notes: the commands that worked and the files that the learner wrote, in every lesson so far.
+// The cheat sheet: the commands that worked and the files that the learner wrote, in every lesson so far.
 
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -31,7 +31,7 @@ export function Notes({ player }: { player: Player }): VNode {
     const request = new AbortController();
     const failed = () =>
       request.signal.aborted ||
-      setNotes({ error: t("Your notes didn’t load. Check your connection, and open them again.") });
+      setNotes({ error: t("Your cheat sheet didn’t load. Check your connection, and open it again.") });
     exchange("/notes", { signal: request.signal })
       .then((response) => response.json())
       .then(setNotes, failed);
@@ -55,17 +55,17 @@ export function Notes({ player }: { player: Player }): VNode {
       ref={panel}
       class={styles.notes}
       tabIndex={-1}
-      aria-label={t("Your notes")}
+      aria-label={t("Cheat sheet")}
       onKeyDown={({ key }) => key === "Escape" && close()}
     >
       <header>
-        <h2>{t("Your notes")}</h2>
+        <h2>{t("Cheat sheet")}</h2>
         {Boolean(lessons?.length) && (
           <input
             type="search"
             value={query}
             placeholder={t("Search")}
-            aria-label={t("Search your notes")}
+            aria-label={t("Search your cheat sheet")}
             onInput={(event) => setQuery(event.currentTarget.value)}
           />
         )}
@@ -76,7 +76,7 @@ export function Notes({ player }: { player: Player }): VNode {
         {found?.length === 0 && (
           <p data-announce>
             {query
-              ? t("Nothing in your notes matches.")
+              ? t("Nothing in your cheat sheet matches.")
               : t(
                   "The commands that work for you, and the files that you write, will collect here as you go through the course.",
                 )}

@@ -58,7 +58,7 @@ export function Ending({ player }: { player: Player }): ComponentChildren {
       {state.verdicts.length > 0 && <div data-announce>{verdicts(run)}</div>}
       {isOpen &&
         card(
-          t("Your turn"),
+          t("Challenge"),
           t("Solve a new situation on your own to see whether the idea has stuck."),
           <PostButton url={`/lesson/${lesson.name}/start`} class="ending-other" name="challenge" value="1">
             {t("Take the challenge")}

@@ -130,7 +130,7 @@ function rule(player: Player): VNode {
   const stepsLeft = state.of - state.number;
   return (
     <>
-      <h2 class="kicker">{next ? t("The rule from part 1") : t("The rule")}</h2>
+      <h2 class="kicker">{next ? t("Key point of part 1") : t("Key point")}</h2>
       <blockquote class={`sentence ${styles.rule}`} tabIndex={-1}>
         {text.map((each) => (
           <p>{written(each)}</p>

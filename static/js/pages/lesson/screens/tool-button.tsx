@@ -36,7 +36,7 @@ export function toolButton({
       dock.reopen(),
     );
   }
-  if (dock.shown === "terminal" && build.isPreferred) return mainButton(t("Tap to build"), () => dock.show("builder"));
+  if (dock.shown === "terminal" && build.isPreferred) return mainButton(t("Choose words"), () => dock.show("builder"));
   // A phone's terminal has its own button beside the field.
   return (
     dock.shown === "terminal" &&
