@@ -4,6 +4,8 @@ import re
 from pathlib import Path
 from textwrap import dedent
 
+import pytest
+
 from clusterlab.__main__ import USAGE
 from clusterlab.content.lessons.parts import place_of
 from tests.support.manual import PAGES, ROOT
@@ -53,15 +55,16 @@ def test_one_tool_takes_every_screenshot_that_the_pages_show() -> None:
     }
 
 
-def test_the_course_guide_lists_every_lesson_by_its_title() -> None:
+@pytest.mark.parametrize(("page", "language"), [("course.md", "en"), ("course.ko.md", "ko")])
+def test_the_course_guide_lists_every_lesson_by_its_title(page: str, language: str) -> None:
     titles = [
         (str(int(text.parent.name[:2])), text.read_text("utf-8").splitlines()[0].removeprefix("# "))
-        for text in sorted(ROOT.glob("lessons/[0-9]*/en.md"))
+        for text in sorted(ROOT.glob(f"lessons/[0-9]*/{language}.md"))
     ]
 
     assert titles
     titles.sort(key=lambda each: place_of(int(each[0])))
-    assert re.findall(r"(?m)^\| (\d+) \| (.+?) \|", prose(ROOT / "docs" / "course.md")) == titles
+    assert re.findall(r"(?m)^\| (\d+) \| (.+?) \|", prose(ROOT / "docs" / page)) == titles
 
 
 def test_the_curricula_name_tasks_that_exist() -> None:
@@ -80,11 +83,17 @@ def test_the_licenses_page_names_every_python_requirement() -> None:
     assert [name for name in names if f"`{name}`" not in page] == []
 
 
-def test_the_manual_shows_the_examples_that_the_tests_run() -> None:
+def test_the_manual_shows_or_links_the_examples_that_the_tests_run() -> None:
     page = (ROOT / "docs" / "real-clients.md").read_text("utf-8")
-    examples = {each.read_text("utf-8") for each in (ROOT / "examples").rglob("*.py")}
+    unlinked = [
+        each
+        for each in (ROOT / "examples").rglob("*.py")
+        if f"(../{each.relative_to(ROOT).as_posix()})" not in page
+    ]
 
-    assert set(re.findall(r"(?ms)^```python\n(.*?)^```", page)) == examples
+    assert set(re.findall(r"(?ms)^```python\n(.*?)^```", page)) == {
+        each.read_text("utf-8") for each in unlinked
+    }
 
 
 def test_the_controller_recipe_quotes_the_real_code() -> None:
