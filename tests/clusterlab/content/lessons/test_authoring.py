@@ -35,12 +35,12 @@ def replace_from(path: Path, beginning: str, new: str) -> None:
 @pytest.mark.slow
 def test_following_the_guide_produces_a_lesson_that_passes_its_proof(tmp_path: Path) -> None:
     folder = tmp_path / "our-shop"
-    happens, *texts = re.findall(r"```(?:yaml|markdown)\n(.*?)```", GUIDE, re.DOTALL)
+    happens, text = re.findall(r"```(?:yaml|markdown)\n(.*?)```", GUIDE, re.DOTALL)
 
     assert "en.md, ko.md, lesson.yaml" in lesson("new", folder)
     replace_from(folder / "lesson.yaml", "  - id: delete", happens)
-    for language, text in zip(("en", "ko"), texts, strict=True):
-        replace_from(folder / f"{language}.md", "## delete", text)
+    replace_from(folder / "en.md", "## delete", text)
+    (folder / "ko.md").unlink()
 
     result = lesson("prove", folder)
     assert "All checks passed." in result
