@@ -1,4 +1,4 @@
-"""The sample 15-week plan. A test compares it with the table in docs/teaching-a-course.md."""
+"""The sample 15-week plan. A test compares it with the table in docs/term-plan.md."""
 
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, time, timedelta

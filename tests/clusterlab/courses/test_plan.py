@@ -21,7 +21,7 @@ from tests.support.server.assignments import Planner
 from tests.support.server.courses import assign, enroll, staff_client
 
 pytestmark = pytest.mark.django_db
-GUIDE = Path(__file__).parents[3] / "docs/teaching-a-course.md"
+GUIDE = Path(__file__).parents[3] / "docs/term-plan.md"
 
 
 @pytest.fixture
