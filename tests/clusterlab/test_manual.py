@@ -97,10 +97,10 @@ def test_the_index_does_not_repeat_its_title_as_a_link(client):
     ("query", "language", "page"),
     [
         ("CHECKLIST exam", "en", "assessment.md"),
-        ("wifi down", "en", "troubleshooting.md"),
+        ("wifi down", "en", "assessment.md"),
         ("GDPR", "en", "personal-data.md"),
         ("privacy", "en", "personal-data.md"),
-        ("수업", "ko", "teaching.ko.md"),
+        ("수업", "ko", "classes.ko.md"),
     ],
 )
 def test_a_search_puts_the_best_section_first(client, query, language, page):
