@@ -117,9 +117,9 @@ def test_a_search_does_not_match_the_middle_of_a_word(client):
 
 
 def test_a_search_shows_the_matching_table_row(client):
-    results = client.get("/manual/", {"q": "--only KIND"}).context["results"]
+    results = client.get("/manual/", {"q": "Traffic triples"}).context["results"]
 
-    assert any(each.excerpt.startswith("--only KIND · Tries") for each in results)
+    assert any(each.excerpt.startswith("traffic · Traffic triples") for each in results)
 
 
 def test_a_search_without_results_says_so_and_escapes_the_query(client):
