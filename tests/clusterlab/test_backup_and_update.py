@@ -69,7 +69,8 @@ class Checkout(House):
     def type(self, lines: list[str]) -> None:
         """Run lines in a shell; `make run` without what it installs and builds first."""
         for line in lines:
-            if line == "make run":
+            if line.endswith(start := " && HOST=0.0.0.0 make run"):
+                self.type([line.removesuffix(start)])
                 self.run()
                 continue
             result = subprocess.run(

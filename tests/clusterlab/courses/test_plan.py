@@ -36,13 +36,16 @@ def test_the_guide_describes_exactly_the_plan_that_is_created(plan):
         [],
     )
     tasks = content.catalog(TASKS)
+    folders = GUIDE.parents[1].glob("lessons/[0-9]*")
+    lessons = {each.name[3:]: int(each.name[:2]) for each in folders}
     weeks = plan.client.get(plan.url).context["grid"].weeks()
     for number, (week, source) in enumerate(zip(weeks, sample.WEEKS, strict=True), 1):
         work = defaultdict(list)
         for row in week.rows:
             work[row.assignment.kind] += row.assignment.items
         titles = "; ".join(tasks[name].title for name in work.get(EXAM) or work.get(TASKS, ()))
-        row = f"| {number} | {source.topic} | {len(work[LESSONS]) or ''} | {'Exam: ' * (EXAM in work)}{titles} |"
+        numbers = ", ".join(str(lessons.get(name, name)) for name in work[LESSONS])
+        row = f"| {number} | {source.topic} | {numbers} | {'Exam: ' * (EXAM in work)}{titles} |"
         rows.append(" ".join(row.split()))
     assert rows == re.findall(r"(?m)^\| \d.*", guide.split("| Week |")[1].split("\n\n")[0])
     assert f"You get {course.assignments.count()} assignments" in guide
