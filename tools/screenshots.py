@@ -269,8 +269,6 @@ PICTURES: dict[str, Callable[[Browser, Site, str], bytes]] = {
     "assignment": capture_assignment,
 }
 """In the order that they're taken. `setup` and `class` need a site that has no account yet."""
-ENGLISH_ONLY = {"setup", "gradebook", "assignment"}
-"""No Korean page shows these."""
 
 
 def save(png: bytes, name: str) -> None:
@@ -293,7 +291,7 @@ def main() -> None:
         site = Site(Path(folder), PORT=port)
         try:
             for name in (each for each in PICTURES if each in names):
-                for language in ["en"] if name in ENGLISH_ONLY else LOCALES:
+                for language in LOCALES:
                     with playwright.chromium.launch(executable_path=binary, args=FLAGS) as browser:
                         save(PICTURES[name](browser, site, language), f"{name}.{language}")
         finally:

@@ -60,7 +60,8 @@ def test_a_page_links_to_the_other_pages_for_its_readers(client, language, title
     links = re.findall(r'href="/manual/(.+?)"', group)
 
     assert links[0] == first
-    assert (links.count("homework.md"), links.count("running.md")) == (1, 0)
+    pages = [each.partition(".")[0] for each in links]
+    assert (pages.count("homework"), pages.count("running")) == (1, 0)
 
 
 def test_the_architecture_diagram_is_a_picture(client):

@@ -8,8 +8,11 @@ import pytest
 
 from clusterlab.__main__ import USAGE
 from clusterlab.content.lessons.parts import place_of
+from clusterlab.content.sheets.cues import localize
+from clusterlab.content.sheets.loader import parse_sheet
+from clusterlab.content.sheets.registry import read_main
 from tests.support.manual import PAGES, ROOT
-from tools.screenshots import ENGLISH_ONLY, LOCALES, PICTURES
+from tools.screenshots import LOCALES, PICTURES
 
 
 def prose(page: Path) -> str:
@@ -48,11 +51,7 @@ def test_the_command_reference_matches_the_help() -> None:
 def test_one_tool_takes_every_screenshot_that_the_pages_show() -> None:
     shown = {name for page in PAGES for name in re.findall(r"images/(\S+)\.webp", prose(page))}
 
-    assert shown == {
-        f"{name}.{language}"
-        for name in PICTURES
-        for language in (["en"] if name in ENGLISH_ONLY else LOCALES)
-    }
+    assert shown == {f"{name}.{language}" for name in PICTURES for language in LOCALES}
 
 
 @pytest.mark.parametrize(("page", "language"), [("course.md", "en"), ("course.ko.md", "ko")])
@@ -65,6 +64,15 @@ def test_the_course_guide_lists_every_lesson_by_its_title(page: str, language: s
     assert titles
     titles.sort(key=lambda each: place_of(int(each[0])))
     assert re.findall(r"(?m)^\| (\d+) \| (.+?) \|", prose(ROOT / "docs" / page)) == titles
+
+
+@pytest.mark.parametrize(("page", "language"), [("teaching.md", "en"), ("teaching.ko.md", "ko")])
+def test_the_teaching_guide_lists_every_scene_with_its_minutes(page: str, language: str) -> None:
+    scenes = parse_sheet(read_main()).scenes
+    listed = re.findall(r"(?m)^- (.+) \((\d+)(?: min|분)\)$", prose(ROOT / "docs" / page))
+
+    assert listed
+    assert listed == [(localize(each.title, language), str(each.minutes)) for each in scenes]
 
 
 def test_the_curricula_name_tasks_that_exist() -> None:
