@@ -1,4 +1,4 @@
-"""The journeys in `make test`: a node dies, a Korean lesson on a phone, a class vote and a graded task."""
+"""Whole journeys: a node dies, a Korean lesson on a phone, a class vote and a graded task."""
 
 import re
 
@@ -53,6 +53,7 @@ def test_the_story_follows_a_dead_worker_from_outage_to_recovery(visit: Visit, l
     expect(questions.filter(has_text=empty)).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_korean_lesson_can_be_played_on_a_phone(visit: Visit) -> None:
     visitor = visit("ko", scheme="dark", beats=True, bypass_csp=True, **PHONE)
     learner = Learner(visitor, "why-three-not-four")
@@ -81,6 +82,7 @@ def test_a_korean_lesson_can_be_played_on_a_phone(visit: Visit) -> None:
     learner.wait_for_phase("after")
 
 
+@pytest.mark.slow
 def test_a_class_joins_votes_and_sees_the_answer(visit: Visit, site: Site) -> None:
     room = Classroom(visit, site, start='[data-teach][value="sheet:a-node-dies"]')
     projector = room.project("ko")
@@ -139,6 +141,7 @@ def check_the_score_leads_to_the_checks_without_covering_them(visitor):
     visitor.resize(1440, 900)
 
 
+@pytest.mark.slow
 def test_a_learner_solves_a_task_with_a_hint_and_live_checks(visit: Visit) -> None:
     visitor = visit(bypass_csp=True)
     page = visitor.page

@@ -25,6 +25,7 @@ from tests.support.server.running import (
 )
 from tests.support.server.update_guide import commands
 
+pytestmark = pytest.mark.slow
 LESSON = "lessons/07-a-node-dies"
 """One is enough, and each new release parses all of its lessons again."""
 PARTS = ("manage.py", "clusterlab", "simulation", LESSON, "week", "static", "templates", "locale")

@@ -16,6 +16,7 @@ from tests import bootstrap
 from tests.support.server.faults import frozen, until_it_takes_labs
 from tests.support.server.running import PATIENCE_S, ROOT, House, Viewer, wait_until
 
+pytestmark = pytest.mark.slow
 DIGESTS = """
 import sys, time
 import django
@@ -71,7 +72,6 @@ def wait_for_frame(ears: Any, number: int) -> None:
     raise AssertionError("the lab did not go on")
 
 
-@pytest.mark.slow
 def test_a_visitor_is_in_a_running_lab_with_one_click(house: House) -> None:
     viewer = house.open_lab()
 
@@ -81,7 +81,6 @@ def test_a_visitor_is_in_a_running_lab_with_one_click(house: House) -> None:
     assert viewer.until(lambda message: message["t"] == "delta")["at"] >= first["at"]
 
 
-@pytest.mark.slow
 def test_bad_messages_are_refused_with_a_reason_and_the_connection_stays(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "snapshot")
@@ -159,7 +158,6 @@ def test_a_lab_survives_the_death_of_every_process(house: House) -> None:
     assert int(head) == len(acknowledged)
 
 
-@pytest.mark.slow
 def test_a_viewer_that_reads_nothing_gets_one_merged_delta_when_it_wakes(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "snapshot")
@@ -178,7 +176,6 @@ def test_a_viewer_that_reads_nothing_gets_one_merged_delta_when_it_wakes(house: 
     viewer.until(lambda _: viewer.state["route"]["shop.local/"]["rps"] == 139_000)
 
 
-@pytest.mark.slow
 def test_a_viewer_that_comes_back_gets_only_what_it_missed(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "snapshot")
@@ -197,7 +194,6 @@ def test_a_viewer_that_comes_back_gets_only_what_it_missed(house: House) -> None
     assert first["seq"] > known + 1
 
 
-@pytest.mark.slow
 def test_a_large_snapshot_is_compressed_and_the_next_viewer_needs_no_host(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "delta")
@@ -214,7 +210,6 @@ def test_a_large_snapshot_is_compressed_and_the_next_viewer_needs_no_host(house:
     assert len(zlib.decompress(snapshot)) > len(snapshot) * 3
 
 
-@pytest.mark.slow
 def test_a_met_condition_survives_the_exit_of_every_process(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "snapshot")

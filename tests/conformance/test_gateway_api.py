@@ -11,6 +11,7 @@ from simulation.kernel.records import Json
 from simulation.kube.rules.envoy_gateway import CONTROLLER_NAME
 from tests.support.engine.gateways import API, HTTP, EnvoyCluster, conditions, filters, https, rule
 
+pytestmark = pytest.mark.slow
 NAMES = "DNS:park.test,DNS:pond.test,DNS:hill.test"
 APPS = (
     ("oak", "default"),

@@ -16,6 +16,7 @@ from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import first_snapshot
 from tests.support.coaching import Call, read_tables, start_coach, type_line
 
+pytestmark = pytest.mark.slow
 SHOP = catalogue.with_control_plane(catalogue.content_of("default"), 1)
 SERVERS = """title: Two servers
 servers: [{name: laptop}, {name: server}]

@@ -10,6 +10,8 @@ from simulation.lab.queries import answer
 from tests.support.coached_step import CHALLENGE, CoachedStep, find_lesson
 from tests.support.coaching import Call, read_tables, start_coach
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def call() -> Iterator[Call]:
@@ -44,7 +46,6 @@ def test_a_container_only_has_to_go_if_its_name_is_needed(call, id, arguments, a
 BIND = "kubectl create rolebinding jun-read --role=pod-reader --user="
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("number", "id", "mistake", "repair"),
     [
@@ -75,7 +76,6 @@ def test_a_learner_can_repair_their_own_mistake(call, number, id, mistake, repai
     assert step.is_complete
 
 
-@pytest.mark.slow
 def test_a_command_that_only_reads_is_not_a_mistake(call) -> None:
     step = CoachedStep(call, 22, "why", "label")
     step.run("kubectl get nodes --show-labels")
@@ -84,7 +84,6 @@ def test_a_command_that_only_reads_is_not_a_mistake(call) -> None:
     assert "kubectl describe" in step.message["cause"]
 
 
-@pytest.mark.slow
 def test_feedback_on_a_file_goes_once_the_file_has_changed(call) -> None:
     step = CoachedStep(call, 22, "admit", "label")
     step.apply("pay.yaml", step.files["toleration-right.yaml"].replace("value: pay", "value: web"))

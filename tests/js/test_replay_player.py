@@ -13,6 +13,7 @@ from simulation.scenarios.script import parse_script
 from tests.support.coaching import FOLDER
 from tools.vendor import find_node
 
+pytestmark = pytest.mark.slow
 SCRIPT = """kubectl scale deploy pay --replicas=2
 wait 30s
 # show: The leader fails.

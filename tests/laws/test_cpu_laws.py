@@ -21,6 +21,7 @@ from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import first_snapshot
 from tests.support.engine.problem_cases import play
 
+pytestmark = pytest.mark.slow
 NODE_CPU, RPS_PER_CORE = 2_000, 200
 CALLER = {
     "name": "school/caller",

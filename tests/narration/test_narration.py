@@ -15,6 +15,7 @@ from tests.narration.visits import (
     weaknesses,
 )
 
+pytestmark = pytest.mark.slow
 IMPATIENT = '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists","effect":"NoExecute","tolerationSeconds":20}]}}}}'
 SCRIPTS = [
     f"default: kubectl patch deploy pay -p '{IMPATIENT}'; watch 20; power-off worker-2; watch 35",
@@ -119,17 +120,14 @@ def test_a_random_visit_to_each_small_starting_point_breaks_no_law():
     assert check(map(random_visit, range(len(set(STARTS)) - 1))) == 0
 
 
-@pytest.mark.slow
 def test_overlapping_failures_in_each_shop_break_no_law():
     assert check(map(overlapping_visit, range(2, 5))) == 0
 
 
-@pytest.mark.slow
 def test_weak_and_protected_apps_break_no_law():
     assert check(map(weakness_visit, range(1))) == 0
 
 
-@pytest.mark.slow
 def test_losing_a_zone_or_an_app_of_the_large_cluster_breaks_no_law():
     scripts = ("power-off zone/c; watch 60", "kubectl scale deploy/web --replicas=0; watch 4")
     assert check(parse_visit(f"large: {each}") for each in scripts) == 0

@@ -8,6 +8,7 @@ from tests.real.differences import accepted, problems
 from tests.real.lab_player import play_in_lab
 from tests.real.scripts import Script, all_scripts
 
+pytestmark = pytest.mark.slow
 SCRIPTS = all_scripts()
 
 

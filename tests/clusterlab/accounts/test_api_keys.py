@@ -29,7 +29,7 @@ from simulation.lab.setup.initial_world import OPENS_AT
 from tests.support.server.classroom import Hall, a_browser
 from tests.support.server.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def url_of(link: Link) -> str:

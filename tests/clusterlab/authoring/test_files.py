@@ -25,7 +25,7 @@ from tests.support.server.assignments import Learner
 from tests.support.server.author import DEFINITION, FILES, TEXT, Author
 from tests.support.server.candidate import run_jobs
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 LINK = zipfile.ZipInfo("link.yaml")
 LINK.external_attr = stat.S_IFLNK << 16

@@ -19,7 +19,7 @@ from simulation.chaos import limits as engine_limits
 from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.chaos import NODES, PAY, SECOND_REPLICA, Owner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

@@ -26,7 +26,7 @@ from tests.support.server.classroom import DEMO, a_browser, an_instructor, heard
 from tests.support.server.courses import new_course, staff_client
 from tests.support.server.sockets import Socket
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LEARNERS = {"vote", "hand", "ran", "class", "own"}
 REMOTE = {"next", "go", "skip", "projector"}
 HELPING = {"hint", "lower", "take", "give-back", "visiting", "console", "look", "notes", "results"}
@@ -101,7 +101,6 @@ def why_not(cast: Cast, who: str, claimed: str, act: str) -> str:
     return ""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("in_course", [False, True])
 def test_the_permission_table_lists_every_action_and_roles_are_verified(
     cast: Cast, in_course: bool

@@ -9,6 +9,7 @@ from clusterlab.content.lessons import registry
 from clusterlab.content.lessons.solution_actions import read_actions
 from tests.support.server.lesson_copies import change
 
+pytestmark = pytest.mark.slow
 JOB = """kind: CronJob
 spec:
   jobTemplate:

@@ -20,7 +20,7 @@ from clusterlab.disclosure import challenge_tasks
 from tests.support.server.assignments import Planner
 from tests.support.server.courses import assign, enroll, staff_client
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 GUIDE = Path(__file__).parents[3] / "docs/term-plan.md"
 
 

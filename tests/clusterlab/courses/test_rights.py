@@ -23,7 +23,7 @@ from clusterlab.practice import urls as practice_urls
 from clusterlab.runtime.labs.lifecycle import open_lab
 from tests.support.server.courses import assign, enroll, new_course, staff_client
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 INSTRUCTORS = {"instructor"}
 STAFF = {"instructor", "assistant"}

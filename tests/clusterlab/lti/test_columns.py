@@ -11,6 +11,7 @@ from clusterlab.lti.models import Context, Link, Member, Score
 from tests.support.server.courses import assign, staff_client
 from tests.support.server.fake_lms import INSTRUCTOR, LEARNER
 
+pytestmark = pytest.mark.slow
 DELETED = {"status": 404, "reason": "Not Found: Grade item 7 doesn't exist", "request": {}}
 
 

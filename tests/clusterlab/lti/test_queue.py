@@ -32,6 +32,7 @@ from tests.support.server.courses import assign, staff_client
 from tests.support.server.fake_lms import LEARNER, hidden
 from tests.support.server.lms_scores import earn, linked_submission
 
+pytestmark = pytest.mark.slow
 CANVAS = "https://canvas.instructure.com/lti/submission"
 
 

@@ -15,6 +15,7 @@ from clusterlab.lti.models import Context, Link, Member, Score
 from tests.support.server.courses import assign, new_course
 from tests.support.server.fake_lms import ASSISTANT, INSTRUCTOR, LEARNER, hidden
 
+pytestmark = pytest.mark.slow
 FACULTY = "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor"
 
 

@@ -8,6 +8,7 @@ from clusterlab.lti.claims import MEMBERSHIP
 from tests.support.server.courses import staff_client
 from tests.support.server.fake_lms import ASSISTANT, INSTRUCTOR, LEARNER
 
+pytestmark = pytest.mark.slow
 ROSTER = [
     {"user_id": "Teacher", "roles": ["Instructor"]},
     {"user_id": "Student 01", "roles": ["Learner"]},

@@ -13,6 +13,7 @@ from clusterlab.lti.models import Score
 from tests.support.server.fake_lms import INSTRUCTOR, LEARNER
 from tests.support.server.lms_scores import earn, linked_submission
 
+pytestmark = pytest.mark.slow
 MINUTE = timedelta(minutes=1)
 
 

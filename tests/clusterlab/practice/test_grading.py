@@ -29,7 +29,7 @@ from tests.support.server.candidate import (
     stay_up,
 )
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from tests.support.server.classroom import DEMO, Hall
 from tests.support.server.replay_pages import commands, endings, output, unpack
 from tests.support.server.replays import Demo
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def test_a_replay_has_the_owners_commands_with_their_output(demo):

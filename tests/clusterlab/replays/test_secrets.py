@@ -10,7 +10,7 @@ from clusterlab.runtime.labs import lifecycle
 from tests.support.server.replay_pages import commands, endings, output
 from tests.support.server.replays import Demo
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def test_secrets_are_masked_and_turn_copies_off(demo):

@@ -16,7 +16,7 @@ from tests.support.server.courses import INSTRUCTOR, enroll, new_course
 from tests.support.server.replay_pages import commands, endings, unpack
 from tests.support.server.replays import Demo
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def test_only_the_owner_publishes_and_withdraws(demo, client):

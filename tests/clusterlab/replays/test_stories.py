@@ -12,6 +12,7 @@ from simulation.replay.stories import add_stories
 from simulation.scenarios.script import ScriptError, parse_script
 from tests.support.cases import soak_after
 
+pytestmark = pytest.mark.slow
 LINES = (
     "power-off worker-3",
     "power-off cp-3",

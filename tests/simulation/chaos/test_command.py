@@ -15,6 +15,7 @@ from simulation.chaos.sentences import LESSONS, SENTENCES
 from simulation.chaos.wording import ReportFormatter
 from tests.support.engine import weak_apps as apps
 
+pytestmark = pytest.mark.slow
 SOUND = yaml.safe_dump_all(apps.site(), sort_keys=False)
 
 

@@ -2,8 +2,10 @@
 
 from pathlib import Path
 
+import pytest
 import yaml
 
+pytestmark = pytest.mark.slow
 MANIFESTS = (Path(__file__).parents[1] / "kube" / "own_app.yaml").read_text()
 API = "billing/Deployment/api"
 

@@ -11,6 +11,7 @@ from simulation.lab.conditions.totals import REQUEST_SCALE
 from simulation.scenarios.runner import Runner
 from tests.support.engine.snapshots import lab
 
+pytestmark = pytest.mark.slow
 PAY = "default/Deployment/pay"
 
 

@@ -7,6 +7,8 @@ from simulation.chaos.manifests.cluster_size import size_cluster
 from tests.support.engine import weak_apps as apps
 from tests.support.engine.weak_apps import causes
 
+pytestmark = pytest.mark.slow
+
 
 def with_claim(**spec):
     claim = apps.manifest("v1", "PersistentVolumeClaim", apps.CLAIM["spec"] | spec)

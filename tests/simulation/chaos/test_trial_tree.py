@@ -10,6 +10,7 @@ from simulation.chaos.trial import open_copy, record_failure, run_failure
 from simulation.chaos.trial_tree import TrialTree
 from tests.support.engine.snapshots import lab
 
+pytestmark = pytest.mark.slow
 CALM = ["load 60/s http://shop.local/ --ramp=20s", "wait 30s"]
 FAILING = ["load 5000/s http://shop.local/", "wait 10s", "power-off worker-1", "wait 30s"]
 

@@ -14,6 +14,7 @@ from simulation.scenarios.runner import Runner, Snapshot
 from tests.support.engine.terminals import lab as new_lab
 from tests.support.engine.terminals import typed
 
+pytestmark = pytest.mark.slow
 MANIFESTS = (Path(__file__).parent / "own_app.yaml").read_text()
 URL, API = "invoices.example.org/", "billing/Deployment/api"
 WRONG_PORT = """kubectl -n billing patch service api -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'"""

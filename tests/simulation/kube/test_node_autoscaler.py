@@ -10,6 +10,7 @@ from simulation.kube.autoscaler.state import NodeGroup
 from simulation.kube.limits import EMPTY_NODE_GROUPS_MAX
 from tests.support.engine.capacity import Cluster
 
+pytestmark = pytest.mark.slow
 SPIKE = "kubectl scale deployment/web --replicas=18"
 BUDGET = "kubectl create pdb app --selector=app=app --max-unavailable="
 SCRATCH = {"volumes": [{"name": "tmp", "emptyDir": {}}]}

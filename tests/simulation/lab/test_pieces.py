@@ -23,6 +23,7 @@ from simulation.scenarios import catalogue
 from simulation.scenarios.runner import first_snapshot
 from tests.support.engine.workload_buttons import run
 
+pytestmark = pytest.mark.slow
 SHOP = (Path(__file__).parents[3] / "week/shop.yaml").read_text()
 APPS = ("web", "cart", "pay")
 NOTE = re.compile(r"# note \d+")

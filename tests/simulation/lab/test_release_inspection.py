@@ -17,6 +17,7 @@ from simulation.projection.frame import FrameFolder
 from tests.narration.visits import snapshot_of
 from tests.support.engine.terminals import typed
 
+pytestmark = pytest.mark.slow
 UPGRADE = "helm upgrade shop clusterlab/shop"
 SETTINGS = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata:\n"
 SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\n"

@@ -16,6 +16,7 @@ from simulation.rematch.trial import Trial
 from simulation.scenarios.runner import Snapshot
 from tests.narration.stories import JournaledLab
 
+pytestmark = pytest.mark.slow
 POWER_OFF = "power-off worker-3"
 DRAIN = "kubectl drain worker-3 --force --ignore-daemonsets"
 SPIKE = "load 800/s http://shop.local/"
@@ -215,7 +216,6 @@ def shop_match(failure):
     return set_up_match(Snapshot.take_uncompressed(shop_after()), repeats)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "refusal"),
     [
@@ -245,7 +245,6 @@ def test_a_try_that_loses_data_does_not_win():
     assert result["headline"] == "store lost its data, so that’s no win."
 
 
-@pytest.mark.slow
 def test_a_ticket_that_lists_no_databases_still_cannot_be_won_by_a_second_one():
     fields = msgspec.to_builtins(shop_match("power-off worker-1"))
     del fields["databases"]

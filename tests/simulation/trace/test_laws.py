@@ -13,6 +13,7 @@ from simulation.trace.diagram import COMPONENTS, trace_action
 from simulation.trace.replay import JournalItem, Replay
 from tests.support.engine.snapshots import lab
 
+pytestmark = pytest.mark.slow
 ACTIONS = (
     "kubectl scale deployment {app} --replicas={count}",
     "kubectl delete pod {pod}",

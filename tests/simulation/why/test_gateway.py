@@ -17,6 +17,7 @@ from simulation.scenarios.runner import Snapshot
 from simulation.why.story import write_sentences
 from tests.narration.stories import JournaledLab
 
+pytestmark = pytest.mark.slow
 PROXY = proxy_key("default/shop").partition("/")[2]
 SCALE = f"kubectl scale -n {NAMESPACE} deployment"
 STOP_CONTROLLER = f"{SCALE} envoy-gateway --replicas=0; wait 30"
@@ -103,7 +104,6 @@ def test_the_rematch_s_hint_wins_after_the_proxy_s_node_is_lost() -> None:
     assert judge_attempt(match, Snapshot.take_uncompressed(play(command).lab)).outcome == WON
 
 
-@pytest.mark.slow
 def test_the_chaos_test_names_the_proxy_and_the_controller_and_its_advice_works() -> None:
     shop = "kubectl delete pod report; kubectl scale deploy pay --replicas=2; wait 40"
     table = run_chaos_test(shop, "node")
@@ -121,7 +121,6 @@ def test_the_chaos_test_names_the_proxy_and_the_controller_and_its_advice_works(
     assert run_chaos_test("; ".join([shop, *advice]), "node")["status"] == "survived"
 
 
-@pytest.mark.slow
 def test_the_chaos_test_sends_traffic_through_an_idle_gateway() -> None:
     idle = "; ".join(f"load 0/s http://shop.local/{each}" for each in ("", "cart", "pay"))
     hosts = """kubectl patch httproute shop --type=merge -p '{"spec":{"hostnames":["new.test"]}}'"""

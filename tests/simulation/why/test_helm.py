@@ -1,9 +1,12 @@
 """Why? names a Helm command, and the values that it changed."""
 
+import pytest
+
 from simulation.lab import queries
 from simulation.why.story import describe_story
 from tests.narration.stories import JournaledLab
 
+pytestmark = pytest.mark.slow
 INSTALL = "helm install shop clusterlab/shop --set replicaCount=6; wait 30"
 UPGRADE = "helm upgrade shop clusterlab/shop"
 RUSH = "load 500/s http://helm.shop.local/; wait 20"

@@ -13,6 +13,7 @@ from simulation.why.story import build_story, describe_story
 from tests.narration.stories import JournaledLab
 from tests.narration.truth import failed_by_route
 
+pytestmark = pytest.mark.slow
 WEB = "Deployment/default/web"
 AUTOSCALE = "kubectl autoscale deploy web --min=6 --max=9 --cpu-percent=65; wait 60"
 TAINT = "kubectl taint node worker-3 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"

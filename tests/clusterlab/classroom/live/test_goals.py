@@ -16,7 +16,7 @@ from tests.support.server.classroom import Hall, an_instructor
 from tests.support.server.hand_outs import GOAL, work
 from tests.support.server.migrations import migrate_again
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SURVIVAL = {"kind": "survives", "app": "pay", "failure": "node"}
 
 

@@ -20,7 +20,7 @@ from clusterlab.runtime.models import JournalEntry, Lab, Link
 from tests.support.server.classroom import Hall, a_browser, results_page, start_lesson, table
 from tests.support.server.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 QUESTION = "# scenario: default\ncue\nask Who?\nanswer a I\nanswer b You\nright b\n"
 LESSON = "# lesson: a-node-dies\ncue\nown again until again/after\n"

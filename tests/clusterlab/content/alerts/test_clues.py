@@ -11,6 +11,7 @@ from clusterlab.content.alerts.subjects import Printout
 from clusterlab.on_call.limits import SENT_OUTPUT_CHARACTERS_MAX
 from simulation.lab import queries
 
+pytestmark = pytest.mark.slow
 PORT, ZERO = "cant-pay/wrong-port", "cant-pay/too-much-access"
 ORDERS, DISK = "missing-orders/wrong-database", "unhealthy-node/full-disk"
 COUNT = "psql -U shop -c 'SELECT count(*) FROM orders'"

@@ -13,7 +13,7 @@ from tests.support.server.candidate import stay_up
 from tests.support.server.courses import enroll
 from tests.support.server.sockets import Socket
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def test_someone_who_joins_under_a_nickname_has_to_be_admitted():

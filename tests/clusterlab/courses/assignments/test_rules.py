@@ -37,7 +37,7 @@ from tests.support.server.candidate import TASK, Candidate, run_jobs
 from tests.support.server.courses import assign, new_course, staff_client
 from tests.support.server.lesson_copies import edit
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def challenge_solution(browser=None, lesson=lessons.LESSON):

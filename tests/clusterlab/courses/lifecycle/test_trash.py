@@ -10,7 +10,7 @@ from clusterlab.courses.models import EXAM, Adjustment, Course
 from clusterlab.practice.models import Attempt
 from tests.support.server.courses import REMOVALS, assign, enroll, new_course, staff_client
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 DAY_S = 86_400
 
 

@@ -12,7 +12,7 @@ from tests.support.server.courses import enroll
 from tests.support.server.request_bodies import asked
 from tests.support.server.rosters import Importer
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture

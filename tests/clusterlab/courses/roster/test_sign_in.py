@@ -18,7 +18,7 @@ from clusterlab.runtime.labs.lifecycle import open_lab
 from tests.support.server.courses import enroll, new_course, staff_client
 from tests.support.server.votes import Asked
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 KEEP = {"keep_progress": "on"}
 
 

@@ -13,7 +13,7 @@ from clusterlab.courses.roster.forms import StudentForm
 from clusterlab.courses.roster.student_ids import unformat
 from tests.support.server.rosters import Importer, choose, upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 ROSTER = {"B3": "Name", "C3": "Student ID", "B4": "One, Student", "C4": 20260001}
 

@@ -11,6 +11,7 @@ from django.test import Client
 from clusterlab.content.lessons import loader, registry
 from clusterlab.lessons.pages import stills
 
+pytestmark = pytest.mark.slow
 STARTER = Path(loader.__file__).parent / "starter"
 
 

@@ -11,7 +11,7 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.models import JournalEntry, Lab
 from tests.support.server.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def at_the_plug() -> Learner:

@@ -18,7 +18,7 @@ from tests.support.server.candidate import Candidate
 from tests.support.server.courses import enroll, new_course
 from tests.support.server.fake_clock import FakeClock
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 HOUR_S, DAY_S = 3_600, 86_400
 IMAGES, NODES = "build-once-run-anywhere", "a-node-dies"

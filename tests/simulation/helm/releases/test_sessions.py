@@ -7,6 +7,7 @@ from simulation.lab.lab import Lab
 from tests.support.engine.on_call import look, on_call
 from tests.support.engine.terminals import a_lab, do, read_session, start_session, typed
 
+pytestmark = pytest.mark.slow
 BAD_UPGRADE = "helm upgrade shop clusterlab/shop --set image.tag=missing"
 
 

@@ -16,6 +16,7 @@ from tests.support.engine.api_client import ApiClient, build_request
 from tests.support.engine.quorum import do, with_cp_1_alone
 from tests.support.engine.terminals import a_lab, typed
 
+pytestmark = pytest.mark.slow
 PODS = "/api/v1/namespaces/default/pods"
 METRICS = "/apis/metrics.k8s.io/v1beta1"
 WIDGET = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: %s}, spec: {color: %s}}"

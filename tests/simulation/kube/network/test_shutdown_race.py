@@ -18,6 +18,7 @@ from simulation.kube.network.flows import (
 from simulation.lab.lab import Lab
 from tests.support.engine.terminals import a_lab, typed
 
+pytestmark = pytest.mark.slow
 NGINX = {"name": "app", "image": "nginx:1.27"}
 ECHO = {"name": "app", "image": "hashicorp/http-echo"}
 SLEEP = {"lifecycle": {"preStop": {"sleep": {"seconds": 1}}}}
