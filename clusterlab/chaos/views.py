@@ -83,7 +83,7 @@ def recording(request: HttpRequest, lab_id: str, id: str, number: int) -> HttpRe
     jobs.request_recording(test, number)
     if (job := jobs.record.find(test.lab, id, number)) and job.error:
         raise Http404
-    return HttpResponse(status=ACCEPTED)
+    return JsonResponse({"place": 0}, status=ACCEPTED)
 
 
 @never_cache

@@ -24,7 +24,10 @@ def scaled():
 
 
 def fetch(client, url, **headers):
-    assert [client.get(url, headers=headers).status_code for _ in range(2)] == [202, 202]
+    for _ in range(2):
+        waiting = client.get(url, headers=headers)
+        # The page takes a body that isn't JSON for a broken connection.
+        assert (waiting.status_code, waiting.json()) == (202, {"place": 1})
     assert run_jobs("tasks") == 1
     return json.loads(gzip.decompress(client.get(url, headers=headers).content))
 

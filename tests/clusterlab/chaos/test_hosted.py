@@ -167,6 +167,7 @@ def test_a_worker_that_loses_its_lease_leaves_the_recording_to_the_next_one(
 def test_the_page_stops_waiting_for_a_recording_that_was_canceled(owner):
     owner.test_nodes()
     url = owner.url(f"chaos/{owner.state()['current']['id']}/0")
-    assert owner.client.get(url).status_code == 202
+    waiting = owner.client.get(url)
+    assert (waiting.status_code, waiting.json()) == (202, {"place": 0})
     queues.cancel(queues.due().get().id)
     assert owner.client.get(url).status_code == 404
