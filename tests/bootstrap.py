@@ -32,6 +32,8 @@ os.environ["CLUSTERLAB_STATE"] = str(FOLDER / "state")
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
 os.environ["REDIS_URL"] = f"unix://{FOLDER / 'valkey.sock'}"
 os.environ["CLUSTERLAB_EXAMPLES_URL"] = "off"
+# This takes effect in the workers, and in every process that a test starts.
+os.environ.setdefault("PYTHONHASHSEED", "0")
 _server = None
 # Without cached bytecode, every process that a test starts would compile the whole project again.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)

@@ -1,15 +1,17 @@
-"""Settings for all tests: the garbage collector, the frame stack and the one Hypothesis profile.
+"""Settings for all tests: the seeds, the garbage collector and the frame stack.
 
-Every run tries the same examples, and no result depends on speed.
+Every run tries the same examples and makes the same choices, and no result depends on speed.
 """
 
 import gc
+import random
 from threading import Thread
 
 import pytest
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
+from clusterlab import chance
 from tests.support.frame_stack import reserve_frame_stack
 
 pytest.register_assert_rewrite(
@@ -36,6 +38,13 @@ gc.set_threshold(100_000)
 # Every setup, test and teardown runs inside `from_call`.
 reserve_frame_stack(pytest.CallInfo.from_call.__func__)
 reserve_frame_stack(Thread.run)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Seed the server's choices and the `random` module with the test's name."""
+    chance.source = random.Random(item.name)
+    random.seed(item.name)
 
 
 def pytest_collection_finish() -> None:

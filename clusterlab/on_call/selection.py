@@ -1,8 +1,8 @@
 """Chooses a learner's next cause."""
 
-import secrets
 from typing import NamedTuple
 
+from clusterlab import chance
 from clusterlab.accounts.models import Person
 from clusterlab.content.alerts.registry import CauseInfo, list_alerts
 from clusterlab.content.week.registry import all_days
@@ -82,4 +82,4 @@ def pick_cause(person: Person, wish: Wish) -> tuple[str, str] | None:
     if not seen:
         # The first alert is the one that's easiest to understand.
         choices = [pair for pair in choices if pair[0] == choices[0][0]]
-    return secrets.choice(choices)
+    return chance.source.choice(choices)

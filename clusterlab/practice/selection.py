@@ -1,10 +1,10 @@
 """Chooses the tasks for an attempt."""
 
-import random
 from collections.abc import Callable, Iterable
 
 from django.conf import settings
 
+from clusterlab import chance
 from clusterlab.accounts.models import Person
 from clusterlab.content.tasks.registry import all_tasks, find_task, listed_tasks, new_seed
 from clusterlab.content.tasks.schema import BUNDLED, TOPICS, Task
@@ -41,14 +41,14 @@ def pick_exam(person: Person | None) -> list[str]:
         person, tasks, EXAM_WEIGHTS, lambda topic, n: (n + 0.5) / EXAM_WEIGHTS[topic]
     )
     chosen = names[: settings.EXAM_TASKS]
-    return random.sample(chosen, len(chosen))
+    return chance.source.sample(chosen, len(chosen))
 
 
 def pick_short_exam(person: Person | None) -> list[str]:
     """Return the tasks for a short exam: two from each topic, starting with the weakest."""
     scores = history.topic_scores(person) if person else {}
     shares = {topic: points / most for topic, (points, most) in scores.items() if most}
-    weakest = random.sample(list(TOPICS), len(TOPICS))
+    weakest = chance.source.sample(list(TOPICS), len(TOPICS))
     weakest.sort(key=lambda topic: shares.get(topic, UNTRIED_SCORE))
     names = _take_turns(person, listed_tasks(), weakest, lambda _, n: n // 2)
     return names[: limits.SHORT_EXAM_TASKS]
@@ -80,4 +80,4 @@ def _freshest_first(person: Person | None, names: Iterable[str]) -> list[str]:
     """Return the tasks that a person has never opened in random order, and then the others, oldest first."""
     opened = AttemptTask.objects.filter(attempt__person=person, opened_at__isnull=False)
     seen = dict(opened.order_by("opened_at").values_list("name", "opened_at")) if person else {}
-    return sorted(names, key=lambda name: (seen.get(name) or 0, random.random()))
+    return sorted(names, key=lambda name: (seen.get(name) or 0, chance.source.random()))

@@ -1,8 +1,8 @@
 """An On call alert as a hand-out: every student investigates the same cause in their own cluster."""
 
-import secrets
 from typing import Any
 
+from clusterlab import chance
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.content.alerts.registry import find_seed, list_alerts, load_case
 from clusterlab.content.alerts.schema import Case
@@ -44,7 +44,7 @@ def _pick_alert(name: str, cause: str) -> dict[str, Any]:
     found = next((each for each in list_alerts() if each.name == name), None)
     if found is None or cause not in ("", *(each.name for each in found.causes)):
         raise Refused("command-malformed", detail="There is no such alert or cause.")
-    picked = cause or secrets.choice(found.causes).name
+    picked = cause or chance.source.choice(found.causes).name
     # A student's link to the alert only has the seed.
     seed = find_seed(found.name, picked)
     case = load_case(found.name, picked, LISTED_SEED if cause else seed)

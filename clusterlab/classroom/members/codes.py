@@ -4,6 +4,7 @@ import secrets
 
 from django.db.models import Q
 
+from clusterlab import chance
 from clusterlab.accounts.visitors import CODE_ALPHABET, normalize_code
 from clusterlab.classroom.models import Classroom, Member
 
@@ -70,8 +71,8 @@ def new_nickname(room: Classroom, language: str) -> str:
     ]
     free = [name for name in names if name not in taken]
     if free:
-        return secrets.choice(free)
-    return f"{secrets.choice(names)} {len(taken) + 1}"
+        return chance.source.choice(free)
+    return f"{chance.source.choice(names)} {len(taken) + 1}"
 
 
 def unique_name(room: Classroom, name: str, member: Member | None = None) -> str:

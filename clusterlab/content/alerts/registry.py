@@ -1,12 +1,12 @@
 """Alert registry: the bundled alerts in alerts/, and the cause that a seed picks."""
 
-import secrets
 from functools import cache, lru_cache
 from itertools import count
 from pathlib import Path
 
 from django.conf import settings
 
+from clusterlab import chance
 from clusterlab.content import limits
 from clusterlab.content.alerts.loader import build_case, cause_folders, read_alert, read_cause
 from clusterlab.content.alerts.schema import Case
@@ -73,7 +73,7 @@ def cause_for(alert: str, seed: int) -> str:
 
 def find_seed(alert: str, cause: str) -> int:
     """Return a random seed that picks a cause, so that a link with it gives everyone that cause."""
-    seeds = (1 + secrets.randbelow(SEEDS - 1) for _ in count())
+    seeds = (chance.source.randrange(1, SEEDS) for _ in count())
     return next(seed for seed in seeds if cause_for(alert, seed) == cause)
 
 

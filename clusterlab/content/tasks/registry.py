@@ -1,12 +1,12 @@
 """Task registry: the bundled tasks in tasks/, and the tasks in the school's lesson folder."""
 
 import logging
-import secrets
 from functools import cache
 from pathlib import Path
 
 from django.conf import settings
 
+from clusterlab import chance
 from clusterlab.content import limits
 from clusterlab.content.files import (
     CHALLENGE_FOLDER,
@@ -117,7 +117,7 @@ def find_task(name: str, seed: int, variables: dict[str, str] | None = None) -> 
 
 def new_seed() -> int:
     """Return the seed for a new variant."""
-    return secrets.choice(NEW_SEEDS)
+    return chance.source.choice(NEW_SEEDS)
 
 
 def _load(folder: Path, seed: int, variables: dict[str, str] | None = None) -> Task:

@@ -1,20 +1,25 @@
 """Settings for the server processes that tests start.
 
-They switch off the limits that measure how fast the machine is. Tests with a fake clock cover those.
+They switch off the timeouts that measure how fast the machine is. Tests with a fake clock cover those.
+The rate limits stay as they are.
 """
 
 import gc
 import os
+from pathlib import Path
 from typing import Any
 
+from clusterlab import chance
 from clusterlab.kubeapi import limits as api_limits
 from clusterlab.labs import limits as web_limits
 from clusterlab.runtime import limits
 from clusterlab.runtime.site.supervisor import Supervisor
 from clusterlab.settings import *  # noqa: F403
+from tests.support.server.site_seed import SiteRandom
 
 HOUR_S = 3_600
 EXAMPLES_URL = ""
+chance.source = SiteRandom(Path(os.environ["CLUSTERLAB_STATE"]))
 
 # `prepare` builds the large clusters in the background, which takes ten seconds of CPU.
 _skipped = {"prepare"}
@@ -41,8 +46,6 @@ limits.TURN_MS_MAX = 1000 * HOUR_S
 limits.LEAVING_S = limits.WORK_S = HOUR_S
 limits.API_CPU_BURST_S = limits.API_DATABASE_WAIT_S = api_limits.RESPONSE_WAIT_S = HOUR_S
 web_limits.SILENCE_MAX_S = web_limits.LINGER_S = HOUR_S
-# A test steps a lab through the page's own socket, as fast as the machine allows.
-web_limits.MESSAGES_PER_SECOND = web_limits.MESSAGES_BURST = 10_000
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 # A test only pays for the ready-made replays that it opens.
 del CELERY_BEAT_SCHEDULE["prepare-replays"]  # noqa: F405
