@@ -21,7 +21,6 @@ from tests.support.server.challenge_buttons import check_buttons_do_not_pass
 from tests.support.server.courses import enroll, new_course
 from tests.support.server.model_student import ModelStudent, RecordingLearner
 from tools.machine import find_chromium, headless_shell
-from tools.vendor import find_node
 
 pytestmark = [pytest.mark.slow, pytest.mark.spread, pytest.mark.django_db(transaction=True)]
 
@@ -35,10 +34,10 @@ def player() -> Iterator[ScreenChecker | None]:
 
 
 @pytest.fixture(scope="module")
-def coach() -> Iterator[Call | None]:
-    """The page's feedback rules, if Node is installed."""
-    with ExitStack() as stack:
-        yield find_node() and stack.enter_context(start_coach())
+def coach() -> Iterator[Call]:
+    """The page's feedback rules."""
+    with start_coach() as call:
+        yield call
 
 
 def lesson_cases():
@@ -65,9 +64,8 @@ def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, coach, mon
     check_credit(lesson)
     if lesson.structure.challenge_step.controls:
         check_buttons_do_not_pass(lesson, student.challenge_start)
-    if coach:
-        check_sample(student.checks, student.task_starts, coach)
-        check_steps(student.checks, student.task_starts, coach)
+    check_sample(student.checks, student.task_starts, coach)
+    check_steps(student.checks, student.task_starts, coach)
     learners = [student, *take_reviews(student)]
     if player is None:
         pytest.skip("The lesson passed, but Chromium isn't installed to draw it")
