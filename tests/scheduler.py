@@ -1,7 +1,7 @@
 """Pytest plugin that balances a parallel run, using the durations of an earlier one.
 
 After a few quick checks, the longest files start first, so the workers finish together.
-The durations only affect the order: a file that isn't listed, or whose time has changed, still runs.
+The durations only affect the order and the progress report: a file that isn't listed, or whose time has changed, still runs.
 
 Every parallel run saves its durations in `LAST_RUN`, and `make durations` updates `RECORDED` from them.
 """
@@ -17,10 +17,10 @@ from xdist.scheduler import LoadGroupScheduling
 from xdist.workermanage import WorkerController
 
 RECORDED = Path("tests/durations.json")
-"""Seconds for each file that takes at least `RECORDED_MIN_S`."""
+"""Seconds for each file whose fast or slow tests take at least `RECORDED_MIN_S`."""
 LAST_RUN = Path("tests/durations.last.json")
 """Seconds for each case, including its setup and teardown, in the last run of the fast, slow and soak tests."""
-RECORDED_MIN_S = 5
+RECORDED_MIN_S = 1
 SPLIT_MIN_S = 60
 """A shorter file stays on one worker, where its cases share whatever they cache."""
 FIRST_TESTS = ("tests/tools/", "tests/js/", "tests/mistakes/test_mistakes.py")
@@ -94,6 +94,14 @@ def file_of(nodeid: str) -> str:
     return nodeid.partition("::")[0]
 
 
+def read_durations(config: pytest.Config) -> Counter[str]:
+    """Return each file's recorded seconds, for the tests that the run's marker expression selects."""
+    runs = json.loads((config.rootpath / RECORDED).read_text("utf-8"))
+    marks = config.getoption("markexpr")
+    kinds = ["fast"] if "not slow" in marks else ["slow"] if "slow" in marks else runs
+    return sum((Counter(runs[kind]) for kind in kinds), Counter())
+
+
 def needs_one_worker(item: pytest.Item) -> bool:
     """Return whether a case has a module fixture that isn't worth setting up in each worker."""
     if item.get_closest_marker("spread"):
@@ -117,7 +125,7 @@ def pytest_collection_modifyitems(
     if session.testsfailed:
         # As in a run without workers, a file that can't be imported ends the run right away.
         items.clear()
-    recorded_s = Counter(json.loads((config.rootpath / RECORDED).read_text("utf-8")))
+    recorded_s = read_durations(config)
     items.sort(key=lambda item: -recorded_s[file_of(item.nodeid)])
     items.sort(key=lambda item: not item.nodeid.startswith(FIRST_TESTS))
     unsplittable = {file_of(item.nodeid) for item in items if needs_one_worker(item)}
@@ -151,16 +159,21 @@ def write_json(path: Path, durations_s: object) -> None:
     path.write_text(json.dumps(durations_s, indent=2) + "\n", "utf-8")
 
 
+def sum_long_files(cases_s: dict[str, float]) -> dict[str, int]:
+    files_s: defaultdict[str, float] = defaultdict(float)
+    for case, seconds in cases_s.items():
+        files_s[file_of(case)] += seconds
+    return {
+        file: round(files_s[file]) for file in sorted(files_s) if files_s[file] >= RECORDED_MIN_S
+    }
+
+
 def record_last_run() -> None:
     """Replace the recorded durations with those of the last `make test` and `make test-system`."""
-    files_s: defaultdict[str, float] = defaultdict(float)
     runs = json.loads(LAST_RUN.read_text("utf-8"))
     if not runs.keys() >= {"fast", "slow"}:
         raise SystemExit("Run `make test test-system` first.")
-    for case, seconds in (runs["fast"] | runs["slow"]).items():
-        files_s[file_of(case)] += seconds
-    long_files = sorted(file for file, seconds in files_s.items() if seconds >= RECORDED_MIN_S)
-    write_json(RECORDED, {file: round(files_s[file]) for file in long_files})
+    write_json(RECORDED, {kind: sum_long_files(runs[kind]) for kind in ("fast", "slow")})
 
 
 if __name__ == "__main__":

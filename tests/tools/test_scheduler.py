@@ -3,11 +3,12 @@
 import json
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 
 import pytest
 
-from tests import scheduler
+from tests import progress, scheduler
 
 ROOT = Path(__file__).resolve().parents[2]
 CASES = """
@@ -27,7 +28,7 @@ def server(): ...
 
 def run_suite(folder, workers):
     return subprocess.run(
-        [sys.executable, "-m", "pytest", "-p", "xdist.plugin", "-p", "tests.scheduler",
+        [sys.executable, "-m", "pytest", "-p", "xdist.plugin", "-p", "tests.scheduler", "-p", "tests.progress", "-q",
          "-n", str(workers), "--dist=loadgroup", "--no-loadscope-reorder", "--rootdir", "."],
         cwd=folder, env={"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
         capture_output=True, text=True,
@@ -53,6 +54,16 @@ def test_a_container_s_limits_count_instead_of_its_host_s(tmp_path, monkeypatch)
     assert scheduler.pytest_xdist_auto_num_workers() == 1
 
 
+def test_progress_weighs_a_case_by_its_files_time():
+    ids = ["long.py::a", "long.py::b", *(f"short.py::{n}" for n in range(100))]
+
+    case_s = progress.estimate_cases(ids, Counter({"long.py": 90, "short.py": 10}))
+
+    assert case_s == {"long.py": 45, "short.py": 0.1}
+    assert progress.describe(0.25, 60, 0) == " 1:00  25% done, about 3 min left"
+    assert progress.describe(0.02, 10, 1) == " 0:10   2% done, 1 failed"
+
+
 @pytest.mark.slow
 def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     (tmp_path / "tests" / "browser").mkdir(parents=True)
@@ -61,7 +72,7 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     for name, more in files.items():
         (tmp_path / f"tests/{name}.py").write_text(CASES + more)
     durations = {f"tests/{name}.py": seconds for name, seconds in recorded.items()}
-    (tmp_path / scheduler.RECORDED).write_text(json.dumps(durations))
+    (tmp_path / scheduler.RECORDED).write_text(json.dumps({"fast": durations, "slow": {}}))
     scheduler.write_json(tmp_path / scheduler.LAST_RUN, {"fast": {"old": 1}, "slow": {"kept": 1}})
 
     result = run_suite(tmp_path, workers=3)
@@ -69,6 +80,7 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     assert result.returncode == 1
     assert "1 failed, 31 passed" in result.stdout.splitlines()[-1], result.stdout
     assert "FAILED tests/browser/test_pages.py::test_case[7]" in result.stdout.split("FAILURES")[0]
+    assert "100% done, 1 failed" in result.stdout
     log = [line.split() for line in (tmp_path / "log").read_text().splitlines()]
     timed = json.loads((tmp_path / scheduler.LAST_RUN).read_text())
     assert sorted(case for _, case in log) == sorted(timed["fast"])
@@ -77,6 +89,16 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     assert sorted(first_files.values()) == ["test_long", "test_pages", "test_server"]
     for name, most in (("test_a", 1), ("test_server", 1), ("test_pages", 2)):
         assert len({worker for worker, case in log if name in case}) <= most
+
+
+def test_progress_weighs_a_case_by_its_files_time():
+    ids = ["long.py::a", "long.py::b", *(f"short.py::{n}" for n in range(100))]
+
+    case_s = progress.estimate_cases(ids, Counter({"long.py": 90, "short.py": 10}))
+
+    assert case_s == {"long.py": 45, "short.py": 0.1}
+    assert progress.describe(0.25, 60, 0) == " 1:00  25% done, about 3 min left"
+    assert progress.describe(0.02, 10, 1) == " 0:10   2% done, 1 failed"
 
 
 @pytest.mark.slow
@@ -89,6 +111,16 @@ def test_workers_share_a_marked_file_despite_its_module_fixture(tmp_path):
     assert run_suite(tmp_path, workers=2).returncode == 0
     assert set((tmp_path / "log").read_text().split()[::2]) == {"gw0", "gw1"}
     assert json.loads((tmp_path / scheduler.LAST_RUN).read_text()).keys() == {"slow"}
+
+
+def test_progress_weighs_a_case_by_its_files_time():
+    ids = ["long.py::a", "long.py::b", *(f"short.py::{n}" for n in range(100))]
+
+    case_s = progress.estimate_cases(ids, Counter({"long.py": 90, "short.py": 10}))
+
+    assert case_s == {"long.py": 45, "short.py": 0.1}
+    assert progress.describe(0.25, 60, 0) == " 1:00  25% done, about 3 min left"
+    assert progress.describe(0.02, 10, 1) == " 0:10   2% done, 1 failed"
 
 
 @pytest.mark.slow
