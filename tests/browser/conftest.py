@@ -11,6 +11,7 @@ from tests.support.browser.evidence import save_evidence, tab_logs
 from tests.support.browser.paint import SKIP_PAINTING
 from tests.support.browser.visitor import Visit, Visitor
 from tests.support.server.running import Site
+from tests.support.server.site_seed import seed_site
 from tools.machine import find_chromium, headless_shell
 
 
@@ -47,12 +48,15 @@ def own_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[BrowserSite]:
 
 @pytest.fixture
 def site(request: pytest.FixtureRequest) -> BrowserSite:
-    """The shared site, unless the test uses `own_site`."""
+    """The shared site, unless the test uses `own_site`. The test's name seeds its choices."""
     if "own_site" in request.fixturenames:
-        return request.getfixturevalue("own_site")
-    shared = request.getfixturevalue("shared_site")
-    request.addfinalizer(shared.unload_labs)
-    return shared
+        running = request.getfixturevalue("own_site")
+    else:
+        running = request.getfixturevalue("shared_site")
+        request.addfinalizer(running.unload_labs)
+    seed_site(running.folder, request.node.name)
+    running.pause_new_labs(not request.node.get_closest_marker("running_labs"))
+    return running
 
 
 @pytest.fixture(scope="package")

@@ -10,7 +10,7 @@ from tests.support.browser.browser_site import update_latest
 from tests.support.browser.listener import Listener
 from tests.support.browser.visitor import Visit, Visitor, replace_text
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.running_labs]
 
 
 def open_home(visitor: Visitor) -> Visitor:

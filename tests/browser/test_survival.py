@@ -9,7 +9,7 @@ from tests.support.browser import course_pages
 from tests.support.browser.known_variant import use_first_variant
 from tests.support.browser.visitor import Visit
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.running_labs]
 WORDS_MAX = 130
 
 

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.support.browser.listener import Listener
 from tests.support.browser.visitor import Visit
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.running_labs]
 WORDS_MAX = 130
 
 

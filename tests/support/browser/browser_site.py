@@ -13,6 +13,10 @@ from tests.support.browser.limits import WAIT_MAX_S
 from tests.support.server.migrated_database import FILE_NAME, copy_migrated_database
 from tests.support.server.running import TEST_SETTINGS, Site
 
+PAUSE_NEW_LABS = """CREATE TRIGGER IF NOT EXISTS pause_new_labs AFTER INSERT ON runtime_lab BEGIN
+  UPDATE runtime_lab SET pace = json_set(pace, '$.paused', json('true')) WHERE id = NEW.id;
+END"""
+
 
 class BrowserSite(Site):
     """A site as `make run` starts it, with the test settings and a database that's already migrated."""
@@ -30,6 +34,10 @@ class BrowserSite(Site):
         """Run a statement in the site's database, and return its rows."""
         with closing(sqlite3.connect(self.folder / FILE_NAME, timeout=WAIT_MAX_S)) as db, db:
             return db.execute(statement, values).fetchall()
+
+    def pause_new_labs(self, is_on: bool) -> None:
+        """Choose whether every lab starts paused, however it's opened, until a test, a lesson or a class plays it."""
+        self.sql(PAUSE_NEW_LABS if is_on else "DROP TRIGGER IF EXISTS pause_new_labs")
 
     def unload_labs(self) -> None:
         """Unload all labs, which hosts would keep running for a minute."""

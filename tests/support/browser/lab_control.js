@@ -1,17 +1,22 @@
 // Gives tests control of lab time. Playwright runs this before the page's own scripts.
 //
-// Requests go through the page's own WebSocket, once its input queue is empty, so the lab handles them after the
-// user's earlier input.
+// Each command has a WebSocket of its own, so it never uses up the page's rate limit. It waits until the lab has
+// responded to the user's earlier input, and watches the page's socket to know what the page has received.
 
 globalThis.labControl = (() => {
   const RESEND_MS = 3_000;
   const POLL_MS = 50;
   const STEP_MAX_MS = 60_000;
   // Saved before a test can replace them with a fake clock.
-  const { setTimeout, clearTimeout, requestAnimationFrame } = globalThis;
+  const { setTimeout, clearTimeout, requestAnimationFrame, WebSocket } = globalThis;
   const realNow = performance.now.bind(performance);
 
-  const lab = { socket: null, connections: 0, epoch: -1, at: -1, isPaused: false };
+  const lab = { socket: null, connections: 0, epoch: -1, seq: -1, at: -1, isPaused: false };
+  /** The IDs of the page's requests that have no response yet. */
+  const unanswered = new Set();
+  /** The running command's socket, and the last frame that it has received. */
+  let own = null;
+  let requestCount = 0;
   const replies = new Map();
   /** For each lesson phase that the lab has watched, the stops that it has reached. */
   const stops = new Map();
@@ -30,24 +35,70 @@ globalThis.labControl = (() => {
     constructor(url) {
       super(url);
       if (!url.includes("/ws/lab/")) return;
-      if (lab.socket?.url.split("?")[0] !== url.split("?")[0]) stops.clear();
+      if (labOf(lab.socket) !== labOf(this)) {
+        stops.clear();
+        lab.epoch = lab.seq = -1;
+      }
+      // The page sends them again once it's connected.
+      unanswered.clear();
       lab.socket = this;
       lab.connections += 1;
-      let queue = Promise.resolve();
-      this.addEventListener("message", ({ data }) => (queue = queue.then(() => receive(data))));
+      listen(this, (message) => labOf(this) === labOf(lab.socket) && watchPage(message));
+    }
+
+    send(text) {
+      const { id } = this === lab.socket ? JSON.parse(text) : {};
+      if (id) unanswered.add(id);
+      super.send(text);
     }
   };
 
-  async function receive(data) {
-    const inflate = () => new Response(new Blob([data]).stream().pipeThrough(new DecompressionStream("deflate"))).text();
-    const message = JSON.parse(typeof data === "string" ? data : await inflate());
-    if (message.t === "applied" || message.t === "refused") {
-      if (!replies.has(message.id)) replies.set(message.id, message);
-    } else if (message.t === "snapshot" || message.t === "delta") {
-      Object.assign(lab, { epoch: message.epoch, at: message.at, isPaused: message.pace?.paused ?? lab.isPaused });
-      if (message.watch) stops.set(message.watch.id, message.watch.came);
-    } else if (message.t === "answer" && message.body?.blocked) blockedReports += 1;
-    onMessage();
+  const labOf = (socket) => socket?.url.split("?")[0];
+  const isFrame = ({ t }) => t === "snapshot" || t === "delta";
+  const isResponse = ({ t, id, reason }) => id && t !== "journaled" && t !== "looking" && reason?.key !== "too-frequent";
+
+  function listen(socket, handle) {
+    let queue = Promise.resolve();
+    const receive = async (data) => {
+      const inflate = () => new Response(new Blob([data]).stream().pipeThrough(new DecompressionStream("deflate"))).text();
+      handle(JSON.parse(typeof data === "string" ? data : await inflate()));
+      onMessage();
+    };
+    socket.addEventListener("message", ({ data }) => (queue = queue.then(() => receive(data))));
+  }
+
+  function watchPage(message) {
+    const { epoch, seq, at, pace, watch } = message;
+    if (isResponse(message)) unanswered.delete(message.id);
+    if (message.t === "answer" && message.body?.blocked) blockedReports += 1;
+    if (!isFrame(message)) return;
+    Object.assign(lab, { epoch, seq, at, isPaused: pace?.paused ?? lab.isPaused });
+    if (watch) stops.set(watch.id, watch.came);
+  }
+
+  /** Send a message to the page's lab. A new connection starts from the page's frame, so it needs no snapshot. */
+  function send(message) {
+    if (labOf(own?.socket) !== labOf(lab.socket) || own.socket.readyState > WebSocket.OPEN) {
+      disconnect();
+      const { epoch, seq } = lab;
+      const url = new URL(lab.socket.url);
+      url.searchParams.set("epoch", epoch);
+      url.searchParams.set("seq", seq);
+      const connection = (own = { socket: new WebSocket(url), epoch, seq });
+      listen(connection.socket, (received) => {
+        if (isFrame(received)) Object.assign(connection, { epoch: received.epoch, seq: received.seq });
+        else if (isResponse(received) && !replies.has(received.id)) replies.set(received.id, received);
+      });
+    }
+    const { socket } = own;
+    const deliver = () => socket.send(JSON.stringify(message));
+    if (socket.readyState === WebSocket.OPEN) deliver();
+    else socket.addEventListener("open", deliver);
+  }
+
+  function disconnect() {
+    own?.socket.close();
+    own = null;
   }
 
   /** Wait for messages until a condition holds. Call `retry` whenever that takes a while. */
@@ -75,16 +126,19 @@ globalThis.labControl = (() => {
     const before = blockedReports;
     await waitFor(() => !globalThis.document.querySelector("#terminal [data-queued]") || blockedReports > before);
     await idle("input");
+    await waitFor(() => lab.socket?.readyState === WebSocket.OPEN && lab.epoch >= 0);
+    const sent = [...unanswered];
+    await waitFor(() => !sent.some((id) => unanswered.has(id)));
   }
 
   const request = (pace) => order({ pace });
 
   /** Send a command or a pace message, and return the lab time at which the lab applied it. */
   async function order(message) {
-    const id = `test-${Math.random()}`;
-    const send = () => lab.socket?.readyState === WebSocket.OPEN && lab.socket.send(JSON.stringify({ ...message, id }));
-    send();
-    await waitFor(() => replies.has(id), send);
+    const id = `test-${performance.timeOrigin}-${requestCount++}`;
+    const submit = () => send({ ...message, id });
+    submit();
+    await waitFor(() => replies.has(id), submit);
     const reply = replies.get(id);
     if (reply.t === "refused") throw new Error(`The lab refused ${JSON.stringify(message)}: ${reply.reason.key}`);
     // The reply to a resent message has no time.
@@ -106,15 +160,18 @@ globalThis.labControl = (() => {
     }
   }
 
+  /** A reply precedes the frames of its turn, so only the second reply proves that they have been sent. */
+  async function sync() {
+    await request({});
+    await request({});
+    const { socket, epoch, seq } = own;
+    await waitFor(() => labOf(socket) !== labOf(lab.socket) || lab.epoch > epoch || lab.seq >= seq);
+  }
+
   const commands = {
     pause,
     order,
-
-    /** A reply precedes the frames of its turn, so only the second reply proves that they have arrived. */
-    async sync() {
-      await request({});
-      await request({});
-    },
+    sync,
 
     async advance(ms) {
       if (!lab.isPaused) await pause();
@@ -159,7 +216,7 @@ globalThis.labControl = (() => {
     async run(name, args, timeoutMs) {
       deadline = realNow() + timeoutMs;
       await sendInput();
-      await commands[name](...args);
+      await commands[name](...args).finally(disconnect);
       await drawn();
       return lab.at;
     },
