@@ -1,7 +1,8 @@
 """Translation checker and compiler for all user-facing strings.
 
 `python -m tools.words` compiles the catalogs. `--check` fails if a string has no Korean translation, if a
-translation is unused, or if a text uses a name that the glossary has retired.
+translation is unused, if a text uses a name that the glossary has retired, or if a Korean page of the manual is
+out of date.
 """
 
 import re
@@ -16,6 +17,7 @@ from simulation.lab.catalogs import CATALOG, REASONS
 from simulation.why import sentences as why
 from tools import vendor
 from tools.catalogs import LOCALE_DIR, compile_catalogs
+from tools.korean_manual import find_outdated_pages
 from tools.retired_names import find_retired_names
 from tools.script_strings import unquote
 
@@ -84,7 +86,7 @@ def problems() -> list[str]:
 def main() -> int:
     """Write or check."""
     if "--check" in sys.argv:
-        found = [*problems(), *find_retired_names(ROOT)]
+        found = [*problems(), *find_retired_names(ROOT), *find_outdated_pages(ROOT)]
         print("\n".join(found) or "every word has both languages")
         return 1 if found else 0
     compile_catalogs()

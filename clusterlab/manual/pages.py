@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from pathlib import Path
 from posixpath import dirname, join, normpath, relpath
 from urllib.parse import urlsplit
@@ -102,6 +102,8 @@ def render_page(name: str) -> Page:
             token.children = list(_rewrite_links(token.children, name))
             links = (each.attrs["href"] for each in token.children if each.type == "link_open")
             sections[-1].links.extend(urlsplit(str(each)).path for each in links)
+    if (english := in_language(name, "en")) != name:
+        _add_anchors(tokens, render_page(english))
     html = _markdown.renderer.render(tokens, _markdown.options, {})
     return Page(name, sections[0].title, html, sections)
 
@@ -113,6 +115,15 @@ def find_audience(name: str, language: str) -> Audience | None:
         if section.tag == "h3" and name in names:
             return Audience(section.title, [render_page(each) for each in names])
     return None
+
+
+def _add_anchors(tokens: list[Token], english: Page) -> None:
+    """Make a link to an English section open the same section in Korean. Both pages have the same headings."""
+    headings = [pair for pair in pairwise(tokens) if pair[0].type == "heading_open"]
+    for (heading, text), section in zip(headings, english.sections, strict=False):
+        if heading.attrs["id"] != section.anchor:
+            anchor = Token("html_inline", "", 0, content=f'<span id="{section.anchor}"></span>')
+            text.children = [anchor, *(text.children or ())]
 
 
 def _plain_text(token: Token) -> str:

@@ -87,6 +87,12 @@ def test_a_korean_reader_gets_the_korean_page_or_a_notice(client):
     assert ("이 문서는 영어로만" in index, "이 문서는 영어로만" in other) == (False, True)
 
 
+def test_a_link_to_an_english_section_opens_that_section_in_korean(client):
+    text = client.get(f"/manual/{HELP_PAGES['/review']}", headers={"Accept-Language": "ko"}).text
+
+    assert re.search(r'<h2 id="[^"]+"><span id="coming-back"></span>[가-힣]', text)
+
+
 def test_the_index_does_not_repeat_its_title_as_a_link(client):
     link = '<a href="/manual/"><b>Manual</b></a>'
 
