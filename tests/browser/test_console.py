@@ -96,7 +96,7 @@ def test_a_demo_opens_in_the_lab_and_asks_a_question_there(visit: Visit, site: S
     expect(page.locator("[data-why]").first).to_be_visible()
 
     # The question closes the explanation, so nothing is left once it's dismissed.
-    room.press("Ask")
+    room.press("New question")
     page.get_by_label("Question", exact=True).fill("Will it <b>break</b>?")
     page.get_by_label("A", exact=True).fill("Yes")
     page.get_by_label("B", exact=True).fill("No")
@@ -141,7 +141,7 @@ def test_the_class_predicts_an_action_and_sees_what_the_instructor_opens(
     lab, student = ConsoleLab(page), room.enter("Mina", "ko", width=390, height=664).page
     member = projector.locator("[data-node=cp-2]")
 
-    room.press("Ask")
+    room.press("New question")
     page.locator("#dialog").get_by_text("cp-2").click()
     expect(student.locator("#column")).to_contain_text("cp-2 노드의 전원")
     student.locator("input[value=a]").check(force=True)

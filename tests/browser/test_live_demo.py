@@ -96,7 +96,7 @@ def test_an_instructor_returns_to_a_moment_without_a_bookmark_and_then_to_the_br
 def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused(visit, site):
     room = Classroom(visit, site, what="demo:default")
     phone = room.enter("Mina", "en", width=390, height=664).page
-    room.press("Ask")
+    room.press("New question")
     room.press("Yes or no")
     expect(room.page.locator("[data-poll]")).to_contain_text("AYesBNo")
     phone.locator(".answer").first.click()

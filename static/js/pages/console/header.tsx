@@ -38,7 +38,7 @@ export function Header({ desk }: DeskProps): VNode {
               aria-haspopup="dialog"
               onClick={() => desk.open("ask")}
             >
-              {t("Ask")}
+              {t("New question")}
             </Button>
             {state.mode === "own" ? (
               <Button id="pacing" data-attention onClick={() => room.act("mode", { mode: "together" })}>
