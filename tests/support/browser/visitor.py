@@ -328,7 +328,7 @@ class Visitor:
         self.page.locator(f"[data-tab={name}]").dispatch_event("click")
 
     def story(self, selector: str) -> Locator:
-        """Open the Story tab, and return something in it."""
+        """Open the History tab, and return something in it."""
         self.show_tab("story")
         return self.page.locator(f"#pane-story {selector}")
 
