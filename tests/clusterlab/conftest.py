@@ -4,8 +4,6 @@ import inspect
 import tempfile
 from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
-from random import Random
-from types import SimpleNamespace
 
 import pytest
 from django.contrib.contenttypes.management import create_contenttypes
@@ -68,15 +66,6 @@ def slow_work_in_transactions(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[
 def original_cases(monkeypatch: pytest.MonkeyPatch) -> None:
     """Leave out `added_cases`, so that the same two commands solve every attempt at Fix a Service."""
     monkeypatch.setattr("clusterlab.content.tasks.registry.NEW_SEEDS", range(1, variants.SEEDS))
-
-
-@pytest.fixture(autouse=True)
-def repeatable_alerts(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Draw the same causes and seeds in every run. A seed picks an alert's changes and their timing."""
-    dice = Random(0)
-    draws = SimpleNamespace(choice=dice.choice, randbelow=dice.randrange)
-    for module in ("classroom.live.alerts", "content.alerts.registry", "on_call.selection"):
-        monkeypatch.setattr(f"clusterlab.{module}.secrets", draws)
 
 
 @pytest.fixture(autouse=True)
