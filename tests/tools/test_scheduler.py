@@ -106,7 +106,7 @@ def test_workers_share_a_marked_file_despite_its_module_fixture(tmp_path):
     (tmp_path / "tests").mkdir()
     source = f"{CASES}{MODULE_FIXTURE}pytestmark = [pytest.mark.spread, pytest.mark.slow]"
     (tmp_path / "tests/test_long.py").write_text(source)
-    scheduler.write_json(tmp_path / scheduler.RECORDED, {"tests/test_long.py": 100})
+    scheduler.write_json(tmp_path / scheduler.RECORDED, {"slow": {"tests/test_long.py": 100}})
 
     assert run_suite(tmp_path, workers=2).returncode == 0
     assert set((tmp_path / "log").read_text().split()[::2]) == {"gw0", "gw1"}
@@ -141,12 +141,12 @@ def test_recording_adds_up_each_file_and_leaves_out_the_short_ones(tmp_path, mon
     monkeypatch.chdir(tmp_path)
     (tmp_path / "tests").mkdir()
     scheduler.write_json(
-        scheduler.LAST_RUN, {"slow": {"a.py::x": 4.2}, "fast": {"a.py::y[::]": 3, "b.py::x": 1}}
+        scheduler.LAST_RUN, {"slow": {"a.py::x": 4.2}, "fast": {"a.py::y[::]": 3, "b.py::x": 0.5}}
     )
 
     scheduler.record_last_run()
 
-    assert json.loads(scheduler.RECORDED.read_text()) == {"a.py": 7}
+    assert json.loads(scheduler.RECORDED.read_text()) == {"fast": {"a.py": 3}, "slow": {"a.py": 4}}
 
 
 def test_our_worker_count_overrides_the_one_from_xdist(pytestconfig, monkeypatch):
