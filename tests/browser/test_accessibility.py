@@ -27,7 +27,7 @@ def press(page: Page, name: str) -> None:
 def test_a_lab_announces_results_once_and_offers_why(visit: Visit) -> None:
     visitor = visit(panels="terminal")
     page, listener = visitor.page, Listener(visitor.page)
-    visitor.open_lab().pause()
+    visitor.open_lab()
 
     visitor.enter_command("kubectl get pods")
     received = listener.hear("status Running")
@@ -151,7 +151,7 @@ def test_an_error_is_not_repeated_while_it_is_being_fixed(visit: Visit) -> None:
 def test_the_focus_stays_near_a_deleted_pod(visit: Visit) -> None:
     visitor = visit()
     page = visitor.page
-    visitor.open_lab().pause()
+    visitor.open_lab()
     pods = page.locator("#scene button[data-kind=Pod]:visible")
 
     for opens_inspector in (False, True):
@@ -211,7 +211,7 @@ def test_the_editor_says_its_indentation_and_tab_leaves_it(visit: Visit) -> None
 def test_a_button_is_explained_only_once(visit: Visit) -> None:
     visitor = visit()
     page, listener = visitor.page, Listener(visitor.page)
-    visitor.open_lab().pause()
+    visitor.open_lab()
     page.keyboard.press("Tab")
     page.locator("#scene [data-power=worker-1]").focus()
     listener.hear("Stops the machine")
@@ -243,6 +243,7 @@ def test_shortcuts_and_animations_can_be_turned_off(visit: Visit) -> None:
     visitor.wait_for_prompt("x")
 
 
+@pytest.mark.running_labs
 def test_a_survival_level_by_ear_in_a_zoomed_window(visit: Visit) -> None:
     visitor = visit(width=683, height=325)
     page, listener = visitor.page, Listener(visitor.page)
@@ -293,6 +294,7 @@ def test_an_alert_by_ear_in_a_zoomed_window(visit: Visit) -> None:
     assert zoom_problems(page) == []
 
 
+@pytest.mark.running_labs
 def test_a_repaired_alert_names_its_next_button(visit: Visit) -> None:
     visitor = visit()
     page, listener = visitor.page, Listener(visitor.page)

@@ -42,6 +42,7 @@ def take_exam(student: Visitor, link: str, line: str, output: str) -> None:
     page.close()
 
 
+@pytest.mark.running_labs
 def test_a_task_from_a_lab_grades_a_right_and_a_wrong_answer_in_an_exam(visit: Visit) -> None:
     instructor = visit(bypass_csp=True)
     page = instructor.page

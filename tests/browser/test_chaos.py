@@ -20,7 +20,6 @@ def check_a_waiting_test_shows_its_place(visitor):
 def test_a_fix_is_compared_with_the_failure_and_what_if_goes_back(visit):
     visitor = visit().open_lab()
     page = visitor.page
-    visitor.pause()
     visitor.advance(10)
     visitor.from_fault_menu("Chaos test").click()
     row = page.locator("[data-failure='node/worker-3']")

@@ -19,6 +19,7 @@ def explain(page, suspect, fact):
     expect(page.get_by_text("Your review opens when your instructor reveals")).to_be_visible()
 
 
+@pytest.mark.running_labs
 def test_two_students_diagnose_an_alert_and_the_projector_charts_their_answers(visit, site):
     room = Classroom(visit, site, what="demo:default")
     projector = room.project("en")

@@ -11,7 +11,6 @@ pytestmark = pytest.mark.slow
 def test_a_server_opens_by_key_and_its_lever_adds_a_virtual_machine(visit: Visit) -> None:
     visitor = visit()
     page = visitor.open_lab(visitor.create_lab(scenario="servers")).page
-    visitor.pause()
     server, close_up = page.locator("[data-kind=Machine]").first, page.locator("[data-close-up]")
 
     server.press("Enter")
@@ -37,7 +36,6 @@ def test_a_server_opens_by_key_and_its_lever_adds_a_virtual_machine(visit: Visit
 def test_an_image_goes_to_docker_hub_and_a_second_server_on_a_phone(visit: Visit) -> None:
     visitor = visit(**PHONE)
     page = visitor.open_lab(visitor.create_lab(scenario="servers")).page
-    visitor.pause()
     page.locator("[data-kind=Container]").click()
     page.get_by_role("button", name="Look inside").click()
 
@@ -53,7 +51,6 @@ def test_an_image_goes_to_docker_hub_and_a_second_server_on_a_phone(visit: Visit
 
 def test_a_view_only_link_opens_a_close_up_without_its_lever(visit: Visit) -> None:
     owner = visit().open_lab()
-    owner.pause()
     viewer = visit().open_lab(owner.share_link("viewer"))
 
     for each, levers in ((owner, 1), (viewer, 0)):

@@ -10,7 +10,7 @@ from clusterlab.content.tasks.schema import Task
 from tests.support.browser.exam import Exam, to_json
 from tests.support.browser.visitor import Visit
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.running_labs]
 
 GRADING_WORKER = "tasks"
 

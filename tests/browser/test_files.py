@@ -142,6 +142,7 @@ def check_a_rejected_edit_leaves_a_file_that_replaces_the_pod(learner: Visitor) 
     learner.advance_until_output("workingDir: /srv")
 
 
+@pytest.mark.running_labs
 def test_an_exam_gives_no_help_with_a_file_and_grades_the_latest_edits(visit):
     visitor, requests = new_visitor(visit), []
     page = visitor.page

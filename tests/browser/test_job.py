@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from clusterlab.content.week.shop_job_proof import build_other_shop
 from tests.support.browser.visitor import Visit, replace_text
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.running_labs]
 
 
 def test_a_learner_ships_the_shop_from_an_empty_file_and_is_paged_about_it(visit: Visit):

@@ -142,6 +142,7 @@ def check_the_score_leads_to_the_checks_without_covering_them(visitor):
 
 
 @pytest.mark.slow
+@pytest.mark.running_labs
 def test_a_learner_solves_a_task_with_a_hint_and_live_checks(visit: Visit) -> None:
     visitor = visit(bypass_csp=True)
     page = visitor.page

@@ -201,5 +201,4 @@ def test_a_large_cluster_is_accessible(visit: Visit, lang: str, scheme: str) -> 
 def test_choosing_a_large_cluster_and_draining_a_pool(visit: Visit) -> None:
     visitor = visit()
     check_the_gallery_opens_a_cluster_of_the_chosen_size(visitor)
-    visitor.pause()
     check_a_pool_can_be_inspected_and_drained(visitor)

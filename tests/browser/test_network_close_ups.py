@@ -20,20 +20,19 @@ def test_a_lever_changes_where_customers_go(
     visit: Visit, thing: str, before: str, choice: str, after: str
 ) -> None:
     visitor = visit()
-    page = visitor.open_lab(visitor.create_lab(paused="")).page
+    page = visitor.open_lab().page
     page.locator(f"#scene {thing}").click()
     page.get_by_role("button", name="Look inside").click()
     expect(page.locator("[data-claim]")).to_contain_text(before)
 
     page.get_by_role("radio", name=choice).check()
 
-    expect(page.locator("[data-claim]")).to_contain_text(after)
+    visitor.advance_until(page.locator("[data-claim]", has_text=after))
 
 
 def test_a_service_keeps_its_address_while_a_pod_is_replaced(visit: Visit) -> None:
     visitor = visit(panels="", bypass_csp=True).open_lab()
     page, close_up = visitor.page, visitor.page.locator("[data-close-up]")
-    visitor.pause()
     page.locator("#scene [data-key='default/cart'][data-kind=Service]").press("Enter")
     page.locator("[data-zoom]").press("Enter")
     sign = close_up.locator("[data-kind=Service]").inner_text()

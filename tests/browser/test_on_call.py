@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from tests.support.server.on_call import link_to
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.running_labs]
 WORDS_MAX = 130
 COUNT_WORDS = """() => {
   const typed = document.querySelectorAll("#terminal, #card samp, #result code, #transcript :is(code, pre, samp, time)");

@@ -117,6 +117,7 @@ def check_a_failure_would_leave_evidence(driver: Driver, stem: Path) -> None:
     assert re.search(r"(?s)sent: .*expose.*received: ", stem.with_suffix(".log").read_text("utf-8"))
 
 
+@pytest.mark.running_labs
 def test_a_learner_kills_a_node_starts_a_lesson_and_solves_a_task(
     driver: Driver, site: Site, tmp_path: Path
 ) -> None:

@@ -96,7 +96,6 @@ def test_a_container_started_in_the_terminal_appears_in_the_diagram(visit: Visit
     page.locator("[name=scenario][value=servers]").click()
     web = page.locator('#scene [data-kind=Container][data-key="server-a/web"]')
     expect(web).to_be_visible()
-    visitor.pause()
 
     expect(page.locator("#terminal textarea")).to_be_attached()
     visitor.enter_command("docker -c server-b run -d --name front -p 80:80 nginx")

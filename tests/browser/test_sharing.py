@@ -225,6 +225,7 @@ def test_sharing_a_lab(visit: Visit) -> None:
 
 
 @pytest.mark.usefixtures("own_site")
+@pytest.mark.running_labs
 def test_a_running_lab_keeps_running_when_a_process_is_killed(visit: Visit, site: Site) -> None:
     learner = visit()
     learner.open_lab(learner.create_lab(paused=""))

@@ -69,6 +69,7 @@ def fix_selector(student: Visitor, namespace: str, app: str) -> str:
     return line
 
 
+@pytest.mark.running_labs
 def test_a_term_from_the_roster_to_the_exported_grades(visit: Visit) -> None:
     instructor = visit(scheme="light", bypass_csp=True)
     laptop, desktop = visit(bypass_csp=True), visit(bypass_csp=True)

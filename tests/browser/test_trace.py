@@ -15,7 +15,6 @@ def trace_first_event(visitor):
 def test_a_trace_shows_who_places_a_pod_and_what_happens_without_it(visit):
     visitor = visit().open_lab()
     page, trace = visitor.page, visitor.page.locator("#trace")
-    visitor.pause()
     visitor.kubectl("scale deployment pay --replicas=2")
     trace_first_event(visitor)
     expect(trace.locator("[data-step=write]")).to_have_count(7)

@@ -74,7 +74,6 @@ def test_feedback_moves_no_power_button_on_a_phone(visit):
 def test_a_lost_ingress_controller_does_not_push_the_workers_down_on_a_phone(visit):
     visitor = visit(width=390, height=664).open_lab()
     button = visitor.page.locator("#scene [data-power=worker-1]")
-    visitor.pause()
     visitor.page.evaluate("document.fonts.ready")
     visitor.wait_for_redraw()
     top = button.bounding_box()["y"]

@@ -9,7 +9,6 @@ pytestmark = pytest.mark.slow
 
 
 def look_inside(visitor: Visitor, selector: str) -> Locator:
-    visitor.pause()
     visitor.page.locator(f"#scene {selector}").first.press("Enter")
     visitor.page.locator("[data-zoom]").press("Enter")
     return visitor.page.locator("[data-close-up]")
