@@ -45,7 +45,7 @@ test: dev
 	@$(MAKE) --no-print-directory --keep-going -j4 check-python test-lint test-fast
 ifeq ($(ARGS),)
 	@echo "Left out: the slow tests, including every lesson's playthrough, most browser tests, Firefox, WebKit,"
-	@echo "Postgres, real clients, the LMS and the other failovers. To run them: make test-system"
+	@echo "Postgres, real clients, the LMS, backups and most failovers. To run them: make test-system"
 endif
 
 test-fast: test-pages test-chromium test-bytecode

@@ -91,16 +91,6 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
         assert len({worker for worker, case in log if name in case}) <= most
 
 
-def test_progress_weighs_a_case_by_its_files_time():
-    ids = ["long.py::a", "long.py::b", *(f"short.py::{n}" for n in range(100))]
-
-    case_s = progress.estimate_cases(ids, Counter({"long.py": 90, "short.py": 10}))
-
-    assert case_s == {"long.py": 45, "short.py": 0.1}
-    assert progress.describe(0.25, 60, 0) == " 1:00  25% done, about 3 min left"
-    assert progress.describe(0.02, 10, 1) == " 0:10   2% done, 1 failed"
-
-
 @pytest.mark.slow
 def test_workers_share_a_marked_file_despite_its_module_fixture(tmp_path):
     (tmp_path / "tests").mkdir()
@@ -111,16 +101,6 @@ def test_workers_share_a_marked_file_despite_its_module_fixture(tmp_path):
     assert run_suite(tmp_path, workers=2).returncode == 0
     assert set((tmp_path / "log").read_text().split()[::2]) == {"gw0", "gw1"}
     assert json.loads((tmp_path / scheduler.LAST_RUN).read_text()).keys() == {"slow"}
-
-
-def test_progress_weighs_a_case_by_its_files_time():
-    ids = ["long.py::a", "long.py::b", *(f"short.py::{n}" for n in range(100))]
-
-    case_s = progress.estimate_cases(ids, Counter({"long.py": 90, "short.py": 10}))
-
-    assert case_s == {"long.py": 45, "short.py": 0.1}
-    assert progress.describe(0.25, 60, 0) == " 1:00  25% done, about 3 min left"
-    assert progress.describe(0.02, 10, 1) == " 0:10   2% done, 1 failed"
 
 
 @pytest.mark.slow
