@@ -2,12 +2,15 @@
 
 import shlex
 
+import pytest
 import yaml
 
 from simulation.chaos.command import try_manifests
 from simulation.chaos.report import KINDS
 from tests.support.server.compose_file import Composed
 from tests.support.server.running import ROOT
+
+pytestmark = pytest.mark.slow
 
 FOLDER = ROOT / "deploy" / "kubernetes"
 

@@ -14,6 +14,8 @@ from django.db import connection
 from clusterlab.sqlite import pragmas
 from tests.support.server.running import ROOT
 
+pytestmark = pytest.mark.slow
+
 EXTRA = 3
 DESCRIBE = """
 import django, json

@@ -18,6 +18,8 @@ from tests.support.coach_cases import (
 from tests.support.coached_step import CHALLENGE, CoachedStep, find_lesson
 from tests.support.coaching import Call, start_coach
 
+pytestmark = pytest.mark.slow
+
 CHALLENGE_MISTAKES = [case for case in MISTAKES if case[1] == CHALLENGE]
 
 

@@ -15,6 +15,8 @@ from tests.support.coached_step import play_until
 from tests.support.coaching import FOLDER
 from tools.vendor import find_node
 
+pytestmark = pytest.mark.slow
+
 ROLL_OUT = "kubectl rollout restart deployment booking"
 COUNTER = """
 import { readFileSync } from "node:fs";

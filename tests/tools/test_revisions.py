@@ -9,6 +9,8 @@ import pytest
 from tools.bench_comparison import compare_benchmarks
 from tools.revisions import REQUIREMENTS, RevisionError, prepare_checkouts
 
+pytestmark = pytest.mark.slow
+
 BENCH = """
 import json, pathlib, sys
 rows = [dict(name=name, figure=figure, unit="s", problem="no host") for name, figure in {}.items()]

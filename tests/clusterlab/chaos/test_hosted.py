@@ -19,7 +19,7 @@ from simulation.chaos import limits as engine_limits
 from tests.support.server.candidate import Candidate, run_jobs
 from tests.support.server.chaos import NODES, PAY, SECOND_REPLICA, Owner
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture
@@ -27,6 +27,7 @@ def owner():
     return Owner()
 
 
+@pytest.mark.slow
 def test_each_failure_is_one_job_and_the_lab_is_untouched(owner, clock):
     first = owner.client.post(owner.url()).json()["current"]
     assert owner.client.post(owner.url()).json()["current"]["id"] == first["id"]
@@ -43,6 +44,7 @@ def test_each_failure_is_one_job_and_the_lab_is_untouched(owner, clock):
     assert owner.state()["current"] is None
 
 
+@pytest.mark.slow
 def test_a_fix_is_compared_with_the_last_complete_test_and_both_can_be_watched(owner):
     owner.test_nodes()
     owner.client.post(owner.url())
@@ -63,6 +65,7 @@ def test_a_fix_is_compared_with_the_last_complete_test_and_both_can_be_watched(o
     assert storage.load_start(owner.id, state["previous"]["id"]) is None
 
 
+@pytest.mark.slow
 def test_a_test_continues_after_redis_loses_everything(owner):
     jobs.start_test(owner.id, NODES)
     worker.run_next(HEAVY)
@@ -103,6 +106,7 @@ def test_tests_are_rate_limited(owner, monkeypatch, limit):
 
 
 @pytest.mark.parametrize("path", ["chaos", "what-if"])
+@pytest.mark.slow
 def test_viewers_strangers_and_examinees_are_refused(owner, path):
     exam, form = Candidate("exam").open(), {"at": "0"}
     exam_lab = f"/lab/{exam.row.lab_id}/{path}?k={exam.row.link.secret}"
@@ -112,6 +116,7 @@ def test_viewers_strangers_and_examinees_are_refused(owner, path):
     assert exam.client.post(owner.url(path), form).status_code == 409
 
 
+@pytest.mark.slow
 def test_what_if_opens_the_lab_exactly_as_it_was_at_any_moment(owner):
     host, digests = Host("host"), {}
     host._take(owner.id)
@@ -144,6 +149,7 @@ def test_a_what_if_lab_says_that_it_is_a_copy():
     assert "The shop (copy)" in owner.client.get("/").text
 
 
+@pytest.mark.slow
 def test_a_worker_that_loses_its_lease_leaves_the_recording_to_the_next_one(
     owner, clock, monkeypatch
 ):
@@ -164,6 +170,7 @@ def test_a_worker_that_loses_its_lease_leaves_the_recording_to_the_next_one(
     assert owner.client.get(url).status_code == 200
 
 
+@pytest.mark.slow
 def test_the_page_stops_waiting_for_a_recording_that_was_canceled(owner):
     owner.test_nodes()
     url = owner.url(f"chaos/{owner.state()['current']['id']}/0")

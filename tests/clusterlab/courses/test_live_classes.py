@@ -19,7 +19,7 @@ from clusterlab.runtime.models import Lab
 from tests.support.server.classroom import Hall
 from tests.support.server.courses import enroll, new_course, staff_client
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

@@ -14,6 +14,8 @@ from django.test import override_settings
 from clusterlab.labs.static_files import StaticFilesMiddleware
 from tests.support.server.running import PATIENCE_S
 
+pytestmark = pytest.mark.slow
+
 STATIC = Path(settings.BASE_DIR, "static")
 LARGEST = max(STATIC.rglob("*.js"), key=lambda path: path.stat().st_size)
 

@@ -9,7 +9,7 @@ from clusterlab.replays import packer
 from clusterlab.replays.models import StoredReplay
 from tests.support.server.replay_pages import commands, endings, unpack
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def edit(demo, kept, **fields):

@@ -15,6 +15,8 @@ from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from tests.support.engine.terminals import a_lab, typed
 
+pytestmark = pytest.mark.slow
+
 NINES = "9" * 25
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {{name: x{0}}}\nspec:\n  containers: [{{name: c, image: nginx{1}}}]\n"
 
@@ -39,7 +41,6 @@ def applied(text: str) -> str:
     return after("kubectl apply -f a.yaml", {"a.yaml": text})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "expected"),
     [
@@ -139,7 +140,6 @@ def test_diff_reports_an_invalid_file_and_exits_with_2():
     assert result.status == 2
 
 
-@pytest.mark.slow
 def test_an_unknown_field_may_have_dots_and_brackets_in_its_name():
     manifest = (
         "apiVersion: v1\nkind: Pod\nmetadata: {name: x}\n"
@@ -163,7 +163,6 @@ def test_a_patch_cannot_nest_deeper_operation_by_operation():
     assert "the server rejected our request" in after(line, {"p.json": f"[{','.join(steps)}]"})
 
 
-@pytest.mark.slow
 def test_the_last_applied_annotation_may_be_invalid():
     lab = a_lab()
     note = f"kubectl.kubernetes.io/last-applied-configuration={'[' * 3000}"

@@ -16,7 +16,6 @@ from simulation.rematch.trial import Trial
 from simulation.scenarios.runner import Snapshot
 from tests.narration.stories import JournaledLab
 
-pytestmark = pytest.mark.slow
 POWER_OFF = "power-off worker-3"
 DRAIN = "kubectl drain worker-3 --force --ignore-daemonsets"
 SPIKE = "load 800/s http://shop.local/"
@@ -70,10 +69,12 @@ def test_losing_the_only_pay_pod_offers_a_rematch_with_the_same_loss_to_beat():
         "kubectl scale deploy/pay --replicas=0",
     ],
 )
+@pytest.mark.slow
 def test_there_is_no_rematch_if_nothing_failed_or_no_app_setting_would_help(script):
     assert repeats_of(script) == []
 
 
+@pytest.mark.slow
 def test_a_second_pay_pod_wins_for_one_more_pod():
     assert words_for(verdict_on(TWO_PODS)) == (
         "You prevented it: no request failed. The other pay pod took over. "
@@ -135,6 +136,7 @@ def test_removing_an_app_or_its_route_is_no_win(change):
         (SPIKE, "kubectl scale deploy/web --replicas=9", "won"),
     ],
 )
+@pytest.mark.slow
 def test_a_change_is_judged_under_the_same_traffic(failure, change, outcome):
     result = describe_verdict(match_of(failure), verdict_on(change, failure), str)
 
@@ -142,6 +144,7 @@ def test_a_change_is_judged_under_the_same_traffic(failure, change, outcome):
     assert result["detail"]
 
 
+@pytest.mark.slow
 def test_a_second_pod_that_only_fit_beside_the_first_gets_advice_without_yaml():
     full = "kubectl cordon worker-1 worker-2 worker-4; kubectl delete pod report; wait 40"
     freed = f"{full}; {TWO_PODS}; wait 20; kubectl uncordon worker-1"
@@ -163,6 +166,7 @@ def test_a_second_pod_that_only_fit_beside_the_first_gets_advice_without_yaml():
     assert results[2]["outcome"] == "won"
 
 
+@pytest.mark.slow
 def test_a_trials_story_is_about_the_outage_that_its_picture_stops_in():
     first, start = match_of(POWER_OFF).first, snapshot_after("")
     lines = [f"kubectl delete pods -l app={app}" for app in ("pay", "cart")]
@@ -183,6 +187,7 @@ def test_a_trials_story_is_about_the_outage_that_its_picture_stops_in():
 
 
 @pytest.mark.parametrize("seconds", [0, 3, 7, 40])
+@pytest.mark.slow
 def test_a_second_pod_wins_whenever_it_is_added(seconds):
     attempt = verdict_on(f"wait {seconds}; {TWO_PODS}; wait {seconds}").trial
 
@@ -196,6 +201,7 @@ def test_a_second_pod_wins_whenever_it_is_added(seconds):
         (POWER_OFF, f"{TWO_PODS}; kubectl set image deploy/cart cart=shop.local/missing:0"),
     ],
 )
+@pytest.mark.slow
 def test_an_app_that_serves_every_request_is_not_down(failure, change):
     assert verdict_on(change, failure).outcome == "won"
 
@@ -228,6 +234,7 @@ def shop_match(failure):
         ("kubectl delete pvc data-db-0 --wait=false; kubectl delete pod db-0", "data-discarded"),
     ],
 )
+@pytest.mark.slow
 def test_an_empty_database_is_no_fix(change, refusal):
     with pytest.raises(Refused, match=refusal):
         judge_attempt(
@@ -245,6 +252,7 @@ def test_a_try_that_loses_data_does_not_win():
     assert result["headline"] == "store lost its data, so that’s no win."
 
 
+@pytest.mark.slow
 def test_a_ticket_that_lists_no_databases_still_cannot_be_won_by_a_second_one():
     fields = msgspec.to_builtins(shop_match("power-off worker-1"))
     del fields["databases"]

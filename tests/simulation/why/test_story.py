@@ -13,7 +13,6 @@ from simulation.why.story import build_story, describe_story
 from tests.narration.stories import JournaledLab
 from tests.narration.truth import failed_by_route
 
-pytestmark = pytest.mark.slow
 WEB = "Deployment/default/web"
 AUTOSCALE = "kubectl autoscale deploy web --min=6 --max=9 --cpu-percent=65; wait 60"
 TAINT = "kubectl taint node worker-3 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
@@ -103,6 +102,7 @@ def headlines(steps):
         ),
     ],
 )
+@pytest.mark.slow
 def test_a_failure_is_told_from_its_action_to_its_outcome(about, script, expected):
     assert headlines(story_of(script, about)).startswith(expected)
 
@@ -117,6 +117,7 @@ def test_a_lost_worker_starts_and_ends_with_the_weakness_and_explains_the_bare_p
     assert steps[2]["evidence"]["command"] == "kubectl describe node worker-3"
 
 
+@pytest.mark.slow
 def test_the_weakness_is_the_dependency_that_was_lost():
     steps = story_of("power-off worker-1; wait 420", start="shop-v2")
 
@@ -236,6 +237,7 @@ def patch_of(app, **container):
         ),
     ],
 )
+@pytest.mark.slow
 def test_an_outage_is_told_with_its_causes_and_repairs_in_order(start, script, phrases):
     assert re.search(".*".join(map(re.escape, phrases)), text_of(script, start=start))
 
@@ -260,12 +262,14 @@ def test_a_command_shares_the_blame_with_a_worker_that_is_noticed_later():
         ("kubectl create quota many --hard=pods=50", False),
     ],
 )
+@pytest.mark.slow
 def test_a_command_that_held_up_the_recovery_is_told(command, is_told):
     text = text_of(f"power-off worker-3; wait 60; {command}; wait 400")
 
     assert (f"`{command}`. Without that, fewer" in text) == is_told == ("kubectl" in text)
 
 
+@pytest.mark.slow
 def test_a_command_that_hurt_one_route_and_helped_another_is_only_blamed_for_the_first():
     create = "kubectl create priorityclass high --value=1000"
     pod = '{"priorityClassName":"high","containers":[{"name":"pay","resources":{"requests":{"cpu":"1500m"},"limits":{"cpu":"1950m"}}}]}'
@@ -285,6 +289,7 @@ def test_a_command_that_hurt_one_route_and_helped_another_is_only_blamed_for_the
     assert f"`{create}`. Without that, fewer requests to shop.local/ would" in text_of(script)
 
 
+@pytest.mark.slow
 def test_a_repair_is_not_blamed_for_an_overload_that_outlasts_it():
     taint = TAINT.replace("worker-3", "worker-1")
 
@@ -295,6 +300,7 @@ def test_a_repair_is_not_blamed_for_an_overload_that_outlasts_it():
     assert f"`{taint}` helped" in text
 
 
+@pytest.mark.slow
 def test_a_repair_is_not_followed_by_a_pod_that_it_had_already_placed():
     drain = "kubectl drain worker-1 --force --ignore-daemonsets"
 
@@ -303,12 +309,14 @@ def test_a_repair_is_not_followed_by_a_pod_that_it_had_already_placed():
     assert "no worker" not in text.split("uncordon")[1]
 
 
+@pytest.mark.slow
 def test_scaling_during_a_rollout_is_told_with_the_deployments_counts():
     text = text_of("kubectl scale deploy/web --replicas=0; wait 9", start="rollout")
 
     assert "web pods from 6 to 0" in text
 
 
+@pytest.mark.slow
 def test_a_command_that_did_nothing_for_the_app_is_not_credited():
     script = "power-off worker-3; wait 60; kubectl scale deploy/web --replicas=7; kubectl cordon worker-3; wait 400"
 
@@ -331,6 +339,7 @@ def test_the_setup_of_a_lab_is_not_one_of_an_outages_actions():
         ({"command": ["true"]}, "finished"),
     ],
 )
+@pytest.mark.slow
 def test_a_restart_is_told_with_what_ended_the_container(container, phrase):
     assert phrase in text_of(f"{patch_of('pay', **container)}; wait 90", "Deployment/default/pay")
 
@@ -359,6 +368,7 @@ def test_a_lost_quorum_names_the_node_that_was_cut_off():
     assert "missing cp-1" in text and "missing cp-3" not in text
 
 
+@pytest.mark.slow
 def test_a_stuck_rollout_names_the_secret_that_was_changed_before_it():
     change = """kubectl patch secret db -p '{"stringData":{"password":"x"}}'"""
     script = f"{change}; wait 60; kubectl rollout restart deploy/web; wait 90"
@@ -369,6 +379,7 @@ def test_a_stuck_rollout_names_the_secret_that_was_changed_before_it():
     assert "Fix the new version" not in text
 
 
+@pytest.mark.slow
 def test_an_earlier_fault_is_named_only_while_it_lasts():
     drain = "kubectl drain worker-2 --force --ignore-daemonsets; wait 90"
 
@@ -380,6 +391,7 @@ def test_an_earlier_fault_is_named_only_while_it_lasts():
     assert conditions("power-on worker-1; wait 60; ") == []
 
 
+@pytest.mark.slow
 def test_an_earlier_command_that_changed_nothing_for_the_app_is_not_named():
     script = "kubectl cordon worker-1; wait 30; delete-one pay; wait 60"
 

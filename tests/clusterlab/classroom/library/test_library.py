@@ -16,7 +16,7 @@ from clusterlab.jobs.models import HEAVY
 from clusterlab.labs import limits as web_limits
 from tests.support.server.classroom import a_browser, an_instructor
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 SHEET, MANIFEST = LibraryFile.SHEET, LibraryFile.MANIFEST
 JSON = {"Accept": "application/json"}
 CONFIG = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: greeting\n"
@@ -305,7 +305,6 @@ def test_checking_a_manifest_names_the_line(
     assert check(browser, file) == problems
 
 
-@pytest.mark.slow
 def test_checking_the_starter_sheet_finds_only_an_added_mistake(browser: Client) -> None:
     editor = browser.post("/teach/library/new", {"kind": "sheet"}).url
     text = LibraryFile.objects.get().text + "power-off worker-9\n"

@@ -23,7 +23,7 @@ from clusterlab.practice.models import PRACTICE, Attempt
 from clusterlab.runtime.models import Lab
 from tests.support.server.courses import assign, enroll, new_course, staff_client
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 TWO_TASKS = ["expose-an-app", "fix-a-service"]
 
 

@@ -26,7 +26,7 @@ from tests.support.server.html_forms import read_forms
 from tests.support.server.lab_sockets import POWER_OFF, connect, messages_of
 from tests.support.server.running import PATIENCE_S
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def begin_lesson(exam):

@@ -12,7 +12,7 @@ from clusterlab.courses import limits
 from clusterlab.courses.roster.number_formats import format_number
 from tests.support.server.rosters import Importer, choose, upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 OPEN_DOCUMENT = "urn:oasis:names:tc:opendocument:xmlns"
 
 

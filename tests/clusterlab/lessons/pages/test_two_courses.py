@@ -24,7 +24,7 @@ from clusterlab.lessons.pages.lesson_page import serialize_lesson, serialize_run
 from clusterlab.lessons.pages.next_steps import choose_next_step
 from clusterlab.practice.models import PRACTICE, Attempt
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 FIRST, SECOND = (
     [each.name for each in courses.lessons_of(course)] for course in (BASICS, REAL_APPS)

@@ -31,6 +31,7 @@ from tests.support.server.fake_clock import FakeClock
 from tests.support.server.migrated_database import copy_migrated_database
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.django_db(transaction=True),
     pytest.mark.skipif(connection.vendor != "sqlite", reason="Postgres has its own tools"),
 ]

@@ -26,6 +26,8 @@ from tests.support.engine.gateways import (
 )
 from tests.support.engine.terminals import a_lab, typed
 
+pytestmark = pytest.mark.slow
+
 PROXY = proxy_key("default/gate")
 PROXY_NAME = PROXY.partition("/")[2]
 SCALE = f"kubectl scale -n {NAMESPACE} deployment"
