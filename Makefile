@@ -14,7 +14,7 @@ LOCK := --quiet $(RESOLUTION) --no-annotate --no-emit-index-url --no-emit-find-l
 unexport PYTHONDONTWRITEBYTECODE
 
 .PHONY: run run-python run-browser run-bytecode dev quick test test-system test-setup durations
-.PHONY: test-fast test-lint test-pages test-chromium test-bytecode
+.PHONY: test-fast test-pages test-chromium test-bytecode
 .PHONY: check check-python check-browser fix fuzz bench compare golden gallery lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
@@ -40,9 +40,8 @@ dev:
 
 quick: test
 
-# The checks run alongside the tests, and a failure in one doesn't stop the others.
 test: dev
-	@$(MAKE) --no-print-directory --keep-going -j4 check-python test-lint test-fast
+	@$(MAKE) --no-print-directory -j3 test-fast
 ifeq ($(ARGS),)
 	@echo "Left out: the slow tests, including every lesson's playthrough, most browser tests, Firefox, WebKit,"
 	@echo "Postgres, real clients, the LMS, backups and most failovers. To run them: make test-system"
@@ -54,10 +53,6 @@ test-fast: test-pages test-chromium test-bytecode
 test-system: dev
 	@$(MAKE) --no-print-directory -j3 test-pages test-setup run-bytecode
 	$(PYTEST) -m "slow and not soak" $(or $(ARGS),$(PARALLEL))
-
-# The linters wait for the build, because both install Node and the browser's packages.
-test-lint: test-pages
-	@$(MAKE) --no-print-directory check-browser
 
 test-pages:
 	$(BIN)/python -m tools.words
@@ -77,7 +72,7 @@ durations:
 	$(BIN)/python -m tests.scheduler
 
 check: dev
-	@$(MAKE) --no-print-directory -j2 check-python check-browser
+	@$(MAKE) --no-print-directory --keep-going -j2 check-python check-browser
 
 check-python:
 	$(BIN)/ruff check .
