@@ -44,7 +44,7 @@ test: dev
 	@$(MAKE) --no-print-directory -j3 test-fast
 ifeq ($(ARGS),)
 	@echo "Left out: the slow tests, including every lesson's playthrough, most browser tests, Firefox, WebKit,"
-	@echo "Postgres, real clients, the LMS, backups and most failovers. To run them: make test-system"
+	@echo "Postgres, real clients, the LMS, backups and failovers. To run them: make test-system"
 endif
 
 test-fast: test-pages test-chromium test-bytecode

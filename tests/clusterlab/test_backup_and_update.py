@@ -179,7 +179,6 @@ def exported_grades(instructor: Visitor) -> list[str]:
     return list(instructor.opener.open(url).read().decode().splitlines())
 
 
-# This is the backup that `make test` runs, so it isn't marked slow.
 def test_a_running_site_is_backed_up_updated_and_rolled_back(checkout: Checkout) -> None:
     checkout.run()
     lab = checkout.open_lab()

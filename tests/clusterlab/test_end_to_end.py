@@ -107,7 +107,6 @@ def test_bad_messages_are_refused_with_a_reason_and_the_connection_stays(house: 
     assert good["t"] == "applied"
 
 
-# This is the failover that `make test` runs, so it isn't marked slow.
 def test_a_lab_survives_the_death_of_every_process(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "snapshot")

@@ -71,11 +71,11 @@ def test_the_whole_run_fails_only_where_they_are_required(
     assert "2 tests in a browser did NOT run" in result.stderr.splitlines()[-1]
 
 
-@pytest.mark.parametrize("failing", ["test", "test-system", "neither"])
-def test_ci_runs_both_commands_without_skips_and_fails_if_either_does(tmp_path, failing):
+@pytest.mark.parametrize("failing", ["test", "check", "test-system", "none"])
+def test_ci_runs_every_command_without_skips_and_fails_if_one_does(tmp_path, failing):
     shutil.copytree(ROOT / ".ci", tmp_path / ".ci")
     recipe = f"@echo $@ $$BROWSER_TESTS $$POSTGRES_TESTS; [ $@ != {failing} ]"
-    (tmp_path / "Makefile").write_text(f"test test-system:\n\t{recipe}\n")
+    (tmp_path / "Makefile").write_text(f"test check test-system:\n\t{recipe}\n")
     (tmp_path / "python3").write_text("#!/bin/sh\n")
     (tmp_path / "python3").chmod(0o755)
 
@@ -84,5 +84,7 @@ def test_ci_runs_both_commands_without_skips_and_fails_if_either_does(tmp_path, 
         capture_output=True, text=True,
     )  # fmt: skip
 
-    assert result.stdout == "test required required\ntest-system required required\n"
-    assert (result.returncode == 0) == (failing == "neither")
+    assert result.stdout.splitlines() == [
+        f"{target} required required" for target in ("test", "check", "test-system")
+    ]
+    assert (result.returncode == 0) == (failing == "none")
