@@ -16,7 +16,9 @@ from clusterlab.courses.models import LESSONS, Assignment, Course, Staff
 @cache
 def time_zones() -> list[str]:
     """Return the names of the time zones that a course can use."""
-    return ["UTC", *sorted(name for name in available_timezones() if "/" in name)]
+    # A system's database can hold stray files, such as build/etc/localtime.
+    names = (name for name in available_timezones() if "/" in name and name[0].isupper())
+    return ["UTC", *sorted(names)]
 
 
 def create_course(
