@@ -16,6 +16,8 @@ def read(visitor, text, place="[data-caption]"):
     """Wait for a text, and check that its screen is short enough, apart from YAML."""
     page = visitor.page
     expect(page.locator(place)).to_contain_text(text)
+    # A preview adds words when it arrives.
+    expect(page.locator("#strip[aria-busy=true]")).to_have_count(0)
     shown, yaml = (
         " ".join(page.locator(each).all_inner_texts())
         for each in ("header.top, main", "[data-yaml]")
