@@ -47,8 +47,8 @@ class Progress:
 
     @pytest.hookimpl(wrapper=True)
     def pytest_report_teststatus(self) -> Generator[None, tuple[str, str, str], object]:
-        category, _letter, _word = yield
-        return category, "", ""
+        category, _letter, word = yield
+        return category, "", word if category in ("failed", "error") else ""
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         self.failures += report.failed

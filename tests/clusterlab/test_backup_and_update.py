@@ -129,7 +129,8 @@ def checkout(short_tmp_path: Path) -> Iterator[Checkout]:
                 ROOT / name, project / name, ignore=shutil.ignore_patterns("__pycache__")
             )
     (project / SETTINGS.parent).mkdir(parents=True)
-    shutil.copy(ROOT / SETTINGS, project / SETTINGS)
+    for path in (SETTINGS, SETTINGS.with_name("site_seed.py")):
+        shutil.copy(ROOT / path, project / path)
     git(project, "init", "-q", "-b", "main")
     # Packing in the background would delete objects while they are being cloned.
     git(project, "config", "maintenance.auto", "false")

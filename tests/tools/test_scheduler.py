@@ -81,6 +81,7 @@ def test_every_case_runs_once_and_long_files_start_first(tmp_path):
     assert "1 failed, 31 passed" in result.stdout.splitlines()[-1], result.stdout
     assert "FAILED tests/browser/test_pages.py::test_case[7]" in result.stdout.split("FAILURES")[0]
     assert "100% done, 1 failed" in result.stdout
+    assert result.stdout.splitlines()[-2].startswith("FAILED tests/browser/test_pages.py")
     log = [line.split() for line in (tmp_path / "log").read_text().splitlines()]
     timed = json.loads((tmp_path / scheduler.LAST_RUN).read_text())
     assert sorted(case for _, case in log) == sorted(timed["fast"])

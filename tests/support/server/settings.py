@@ -6,7 +6,6 @@ The rate limits stay as they are.
 
 import gc
 import os
-from pathlib import Path
 from typing import Any
 
 from clusterlab import chance
@@ -19,7 +18,7 @@ from tests.support.server.site_seed import SiteRandom
 
 HOUR_S = 3_600
 EXAMPLES_URL = ""
-chance.source = SiteRandom(Path(os.environ["CLUSTERLAB_STATE"]))
+chance.source = SiteRandom(STATE_DIR)  # noqa: F405
 
 # `prepare` builds the large clusters in the background, which takes ten seconds of CPU.
 _skipped = {"prepare"}
