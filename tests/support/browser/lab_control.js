@@ -169,7 +169,6 @@ globalThis.labControl = (() => {
   }
 
   const commands = {
-    pause,
     order,
     sync,
 

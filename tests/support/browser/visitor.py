@@ -164,10 +164,6 @@ class Visitor:
         call = [command, args, WAIT_MAX_S * 1000]
         return int(self.page.evaluate("call => labControl.run(...call)", call))
 
-    def pause(self) -> None:
-        """Pause a lab that was opened running."""
-        self.control("pause")
-
     def sync(self) -> int:
         """Wait until the lab has handled everything that the page has sent. Return the lab time in ms."""
         return self.control("sync")
