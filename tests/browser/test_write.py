@@ -155,7 +155,7 @@ def test_a_challenges_builder_shows_the_goals_and_runs_its_command_first(visit: 
     visitor = visit(**PHONE)
     page, builder = visitor.page, visitor.page.locator("#pane-builder")
     visitor.open_challenge("change-a-configmap")
-    page.get_by_role("tab", name="Choose words").tap()
+    expect(page.get_by_role("tab", name="Choose words")).to_have_attribute("aria-current", "true")
 
     tap(page, "kubectl", "create", "configmap")
     builder.get_by_role("button", name="Remove create").tap()
