@@ -57,7 +57,7 @@ function textProblems(root: HTMLElement): string[] {
     ...whole.flatMap((a, i) =>
       whole
         .slice(i + 1)
-        .filter((b) => overlaps(a, b))
+        .filter((b) => overlaps(a, b) && overlaps(seenFrom(b, a), seenFrom(a, b)))
         .map((b) => `overlap: ${a.text} / ${b.text}`),
     ),
   ];
@@ -88,6 +88,17 @@ function linesIn(root: HTMLElement): Line[] {
 /** A long list of workloads or system pods scrolls by itself. */
 const isScrolledAway = (element: Element, bottom: number): boolean =>
   bottom > (element.closest("[data-fit~=scrolls] > *")?.getBoundingClientRect().bottom ?? Infinity) + TOLERANCE_PX;
+
+/** Return the part of a line that can meet another one. A scrolling box hides the rest from text outside the box. */
+function seenFrom(other: Line, line: Line): Edges {
+  let { top, bottom } = line;
+  for (let box = line.element; !box.contains(other.element); box = box.parentElement!) {
+    if (getComputedStyle(box).overflowY !== "auto") continue;
+    const edges = box.getBoundingClientRect();
+    [top, bottom] = [Math.max(top, edges.top), Math.min(bottom, edges.bottom)];
+  }
+  return { ...line, top, bottom };
+}
 
 const overlaps = (a: Edges, b: Edges) =>
   Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE_PX &&
