@@ -61,6 +61,9 @@ valid:
   # The pod's first container is the default.
   two-programs-one-address/move:
     - kubectl exec deploy/web -- curl localhost:9000
+  # The task is to choose the address, which both containers share.
+  two-programs-one-address/inside:
+    - kubectl exec deploy/raffle -- curl localhost:8080
   # The task allows any pod, and names no port.
   two-programs-one-address/stale:
     - kubectl exec deploy/raffle -- curl 10.244.11.2:9000
@@ -79,9 +82,21 @@ valid:
     - kubectl delete ingress prize
     - kubectl create ingress prize --rule=shop.local/cart/win=page:80
     - kubectl create ingress pirze --class=nginx --rule=shop.local/cart/win=page:80
+  the-way-in-from-outside/winter:
+    - kubectl delete ingress prize
+    - kubectl create ingress prize "--rule=shop.local/cart/win*=page:80"
+    - kubectl create ingress pirze --class=nginx "--rule=shop.local/cart/win*=page:80"
   # The default target is 80%.
   it-scales-itself/prepare:
     - kubectl autoscale deployment web --min=6 --max=10
+  # The task names no minimum.
+  it-scales-itself/metric:
+    - kubectl autoscale deployment web --memory=50% --max=10
+  # The autoscaler exists, CPU is the default metric, and the task names neither a target nor a minimum.
+  it-scales-itself/better:
+    - kubectl delete hpa web
+    - kubectl autoscale deployment web --min=4 --max=10
+    - kubectl autoscale deployment web --cpu=50% --max=10
   # Any value that isn't a port breaks the app.
   debug-a-pod/sabotage:
     - kubectl set env deploy/cart PORT=abcs
