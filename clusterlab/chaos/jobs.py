@@ -12,7 +12,7 @@ from clusterlab.content.tasks.schema import Budget
 from clusterlab.content.tasks.survival import measure_cost, rules_of
 from clusterlab.jobs import lease, queues
 from clusterlab.jobs.kinds import job
-from clusterlab.jobs.models import HEAVY
+from clusterlab.jobs.models import HEAVY, Job
 from clusterlab.jobs.worker import OUTAGES
 from clusterlab.practice import snapshots
 from clusterlab.practice.models import AttemptTask
@@ -76,10 +76,10 @@ def recording_name(id: str, number: int) -> str:
     return f"chaos:{id}:{number}"
 
 
-def request_recording(test: ChaosTest, number: int) -> None:
+def request_recording(test: ChaosTest, number: int) -> Job:
     """Ask a worker to record one of a test's failures."""
     # Someone is waiting to watch it.
-    record.enqueue(test.lab, test.id, number, owner=test.owner, priority=-1)
+    return record.enqueue(test.lab, test.id, number, owner=test.owner, priority=-1)
 
 
 @job("chaos.work", HEAVY)

@@ -12,6 +12,7 @@ from msgspec.structs import asdict
 from clusterlab.accounts import visitors
 from clusterlab.accounts.rate_limits import TOO_MANY, admit_lab, try_consume, try_consume_as
 from clusterlab.chaos import jobs, limits, storage
+from clusterlab.jobs.responses import report_place
 from clusterlab.kubeapi.views import error
 from clusterlab.labs.links import get_link_or_404
 from clusterlab.labs.masked_responses import masks_secrets
@@ -24,7 +25,7 @@ from simulation.chaos.report import Plan
 from simulation.chaos.wording import ReportFormatter
 from simulation.kernel.records import Json
 
-ACCEPTED, NO_CONTENT = 202, 204
+NO_CONTENT = 204
 
 
 @never_cache
@@ -80,10 +81,10 @@ def recording(request: HttpRequest, lab_id: str, id: str, number: int) -> HttpRe
         raise Http404
     if content := recordings.load(jobs.recording_name(id, number)):
         return HttpResponse(content, "application/json", headers={"Content-Encoding": "gzip"})
-    jobs.request_recording(test, number)
-    if (job := jobs.record.find(test.lab, id, number)) and job.error:
+    job = jobs.request_recording(test, number)
+    if job.error:
         raise Http404
-    return JsonResponse({"place": 0}, status=ACCEPTED)
+    return report_place(job)
 
 
 @never_cache

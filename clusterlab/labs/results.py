@@ -13,6 +13,7 @@ from clusterlab import clock
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
 from clusterlab.jobs import queues
 from clusterlab.jobs.models import AHEAD, Job
+from clusterlab.jobs.responses import report_place
 from clusterlab.labs import limits
 from clusterlab.runtime import keys
 from simulation.kernel.reasons import Reason, Refused
@@ -59,11 +60,11 @@ def respond(
         Job.objects.filter(id=name).update(priority=0)
     if job.error:
         return refuse(gettext("The replay failed because of an error on the server."), 500)
-    place = queues.place_of(job)
     # Only the head of the queue waits, so that a whole class can't occupy the server's threads.
-    if waits and job.owner == actor and place <= 1 and (content := _wait_for(_key(name, part))):
+    may_wait = waits and job.owner == actor and queues.place_of(job) <= 1
+    if may_wait and (content := _wait_for(_key(name, part))):
         return _send(content)
-    return JsonResponse({"place": place}, status=202)
+    return report_place(job)
 
 
 def _send(content: bytes) -> HttpResponse:

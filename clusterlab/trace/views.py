@@ -9,7 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from clusterlab.accounts.rate_limits import TOO_MANY, try_consume_as
-from clusterlab.jobs import queues
+from clusterlab.jobs.responses import report_place
 from clusterlab.labs.masked_responses import masks_secrets
 from clusterlab.runtime.labs.forks import present_time
 from clusterlab.runtime.labs.history import LEAD
@@ -39,4 +39,4 @@ def trace(request: HttpRequest, lab_id: str, entry: int, at: int) -> HttpRespons
         return JsonResponse(
             {"error": gettext("The trace failed because of an error on the server.")}
         )
-    return JsonResponse({"place": queues.place_of(job)}, status=202)
+    return report_place(job)

@@ -19,7 +19,7 @@ from clusterlab.authoring.views.task_list import require_lab
 from clusterlab.classroom.library import check_jobs
 from clusterlab.content.tasks.check_text import describe_checks
 from clusterlab.content.tasks.registry import new_seed
-from clusterlab.jobs import queues
+from clusterlab.jobs.responses import report_place
 from clusterlab.practice import attempts
 from clusterlab.practice.models import PRACTICE
 from clusterlab.transactions import restartable
@@ -72,7 +72,7 @@ def read_result(request: HttpRequest, task: AuthoredTask) -> HttpResponse:
     """Return the result of the latest Check, or status 202 while it runs."""
     job = check_jobs.find(task.author_id, task.job)
     if job and job.ended_at is None:
-        return JsonResponse({"place": queues.place_of(job)}, status=202)
+        return report_place(job)
     task.refresh_from_db()
     latest = task.revisions.first()
     error = job and job.result and msgspec.json.decode(job.result)["error"]

@@ -15,7 +15,7 @@ from clusterlab.classroom.permissions import INSTRUCTOR
 from clusterlab.classroom.views.instructor import find_class
 from clusterlab.content.sheets.language.draft import parse_inline
 from clusterlab.content.tasks.picked_checks import InvalidPick, Pick, write_check
-from clusterlab.jobs import queues
+from clusterlab.jobs.responses import report_place
 from clusterlab.labs.caching import disable_caching
 from clusterlab.labs.client_json import decode_json
 from clusterlab.practice.snapshots import Cutoff, take_cutoff
@@ -65,7 +65,7 @@ def read_options(request: HttpRequest, job: str) -> HttpResponse:
     """Return the result of one of the account's own jobs, or status 202 while it runs."""
     found = check_jobs.find(request.user.pk, job)
     if found and found.ended_at is None:
-        return disable_caching(JsonResponse({"place": queues.place_of(found)}, status=202))
+        return report_place(found)
     if found is None or found.result is None:
         message = gettext("ClusterLab couldn’t list this lab’s objects. Try again.")
         return JsonResponse({"error": message}, status=404)

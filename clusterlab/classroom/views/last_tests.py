@@ -8,6 +8,7 @@ from clusterlab.classroom.live import last_tests
 from clusterlab.classroom.permissions import ROLES
 from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.classroom.views.instructor import find_class
+from clusterlab.jobs.responses import report_place
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.runs import challenge
 from clusterlab.runtime.labs import recordings
@@ -41,6 +42,7 @@ def _read_recording(run: Run, check: str) -> HttpResponse:
     name = challenge.recording_name(attempt.tested, check)
     if content := recordings.load(name):
         return HttpResponse(content, "application/json", headers={"Content-Encoding": "gzip"})
-    if last_tests.record.enqueue(run.pk, check, name).error:
+    job = last_tests.record.enqueue(run.pk, check, name)
+    if job.error:
         raise Http404
-    return JsonResponse({"place": 0}, status=202)
+    return report_place(job)

@@ -22,7 +22,7 @@ from clusterlab.classroom.views.instructor import parse_asked_scenes, render_not
 from clusterlab.content.problems import Problem
 from clusterlab.content.sheets import attachments, headers, loader, manifest_checker
 from clusterlab.content.sheets.cues import localize
-from clusterlab.jobs import queues
+from clusterlab.jobs.responses import report_place
 from clusterlab.labs.caching import disable_caching
 from simulation.kernel.reasons import Refused
 from simulation.scenarios.script import ScriptError
@@ -178,7 +178,7 @@ def read_check(request: HttpRequest, job: str) -> HttpResponse:
     """Return the problems that a check found, or 202 and its place in the queue until it ends."""
     found = check_jobs.find(request.user.pk, job)
     if found and found.ended_at is None:
-        return _json({"place": queues.place_of(found)}, 202)
+        return report_place(found)
     return _problems(check_jobs.problems_of(found))
 
 

@@ -175,6 +175,6 @@ def test_the_page_stops_waiting_for_a_recording_that_was_canceled(owner):
     owner.test_nodes()
     url = owner.url(f"chaos/{owner.state()['current']['id']}/0")
     waiting = owner.client.get(url)
-    assert (waiting.status_code, waiting.json()) == (202, {"place": 0})
+    assert (waiting.status_code, waiting.json()) == (202, {"place": 1})
     queues.cancel(queues.due().get().id)
     assert owner.client.get(url).status_code == 404
