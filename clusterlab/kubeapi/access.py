@@ -67,12 +67,15 @@ def find_access(token: str) -> Access | None:
 
 
 def _record_use(key: ApiKey) -> None:
-    now = timezone.now()
+    now, stored = timezone.now(), ApiKey.objects.filter(name=key.name)
+    if key.used_at is None:
+        # The Connect kubectl dialog waits for the first use, and no second request may come.
+        stored.update(used_at=now)
+    elif now - key.used_at > timedelta(seconds=limits.KEY_USE_PRECISION_S):
+        with retention.without_waiting():
+            stored.update(used_at=now)
     if key.link.lab.visited_on < timezone.localdate():
         retention.record_visit(key.link.lab_id)
-    if key.used_at is None or now - key.used_at > timedelta(seconds=limits.KEY_USE_PRECISION_S):
-        with retention.without_waiting():
-            ApiKey.objects.filter(name=key.name).update(used_at=now)
 
 
 def current_labs(keys: Collection[str]) -> dict[str, str]:

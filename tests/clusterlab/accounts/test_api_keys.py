@@ -1,11 +1,15 @@
 """Kubeconfigs: who gets one, what its key opens, where it follows its holder, and when it ends."""
 
+import sqlite3
+from contextlib import closing
 from datetime import timedelta
+from threading import Timer
 from typing import Any
 
 import msgspec
 import pytest
 import yaml
+from django.db import connection
 from django.test import Client
 from django.utils import timezone
 
@@ -156,6 +160,22 @@ def test_using_a_key_is_a_visit_and_rarely_writes(django_assert_num_queries: Any
     with django_assert_num_queries(2):
         access(token)
     assert delete_stale_persons(timezone.now() + timedelta(days=2)) == 0
+
+
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has a single writer")
+def test_a_keys_first_use_is_recorded_while_someone_else_writes(request) -> None:
+    token = connect(a_browser(), url_of(lifecycle.open_lab()))
+    connection.cursor().execute("PRAGMA busy_timeout = 120000")
+    request.addfinalizer(connection.close)
+
+    with closing(sqlite3.connect(connection.settings_dict["NAME"], check_same_thread=False)) as db:
+        db.execute("BEGIN IMMEDIATE")
+        finish = Timer(0.2, db.rollback)
+        finish.start()
+        access(token)
+        finish.join()
+
+    assert ApiKey.objects.get().used_at is not None
 
 
 def test_a_key_survives_starting_over_and_ends_with_its_holder_or_lab() -> None:
