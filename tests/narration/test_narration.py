@@ -34,6 +34,7 @@ SCRIPTS = [
     "default: power-off worker-3; watch 2; power-on worker-3; watch 30",
     "default: power-off worker-2; watch 12; power-off cp-1; watch 1; power-off cp-2; watch 10",
     "default: cut worker-1 worker-3; watch 5",
+    "shop-v2: cut cp-2 cp-1; watch 5; kubectl set image deploy/pay pay=shop.local/v2/pay:broken; watch 2",
     "default: cut cp-1 cp-3; watch 12; cut worker-3; watch 5",
     "default: cut worker-3; watch 45; delete-one pay; watch 5",
     "default: kill-process worker-1 kubelet; watch 45; start-process worker-1 kubelet; watch 2; power-off worker-4; watch 5",

@@ -100,7 +100,7 @@ function claimOf(store: Store, { tallies, change, isCut }: Omit<Vote, "claim">, 
   if (news) return { key: news.key, params: news.params ?? {}, text: news.text, level: "" };
   if (!explains) return state("", "accepts");
   if (isSaved && change!.status !== "accepted") return state("", "waiting", { n, all, quorum });
-  if (isSaved) return state("", spare || all === 1 ? "saved" : "barely", { n, all });
+  if (isSaved) return state("", spare || n > quorum || all === 1 ? "saved" : "barely", { n, all });
   if (isCut) return state("", "one-side", { n, all });
   return spare ? state("", "can-lose", { all, quorum, spare }) : state("", "no-spare", { n, all });
 }
