@@ -189,7 +189,7 @@ def _check_line(investigation: Investigation, line: Line) -> None:
 def _check_helpers(investigation: Investigation, line: Line) -> None:
     """Test each pair of a repair and a change shortly before it, once the second of the two has been measured."""
     rows = (
-        investigation.lines.exclude(measured=None)
+        investigation.lines.filter(measured__isnull=False)
         .defer("output", "shown", "facts")
         .order_by("position")
     )
