@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator
+from itertools import cycle, islice
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -12,6 +13,7 @@ from tests.support.browser.gallery import open_gallery_page, show
 from tests.support.browser.listener import Listener
 from tests.support.browser.reach import ZOOMED, zoom_problems
 from tests.support.browser.visitor import axe_violations
+from tests.support.cases import soak_after
 from tests.support.server.running import ROOT
 from tools.gallery.hard_cases import CASES
 from tools.gallery.server import serve_gallery
@@ -81,20 +83,20 @@ def test_the_check_notices_style_variables_without_a_value(open_gallery: OpenGal
     }  # fmt: skip
 
 
-@pytest.mark.parametrize("turn", [0, pytest.param(1, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("turn", soak_after(1, range(len(STAGES))))
 @pytest.mark.parametrize(("language", "theme"), [("en", "light"), ("ko", "dark")])
 def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
     open_gallery: OpenGallery, language: str, theme: str, turn: int
 ) -> None:
-    """The languages take turns with a case's screens, and the soak swaps them."""
+    """Each language draws a case on one of the screens, and the soak draws it on the others."""
     page = open_gallery("laptop", language)
     page.evaluate("theme => (document.documentElement.dataset.theme = theme)", theme)
+    first = turn + (language == "ko")
 
     problems = {
         (case, screen): found
-        for number, case in enumerate(CASES, turn + (language == "ko"))
-        for screen, size in list(STAGES.items())[number % 2 :: 2]
-        if (found := page.evaluate("place => gallery.checkCase(...place)", [case, size]))
+        for case, screen in zip(CASES, islice(cycle(STAGES), first, None), strict=False)
+        if (found := page.evaluate("place => gallery.checkCase(...place)", [case, STAGES[screen]]))
     }
 
     if problems:

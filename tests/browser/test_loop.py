@@ -43,7 +43,9 @@ def read(visitor, text):
     assert len(re.findall(r"\S*\w\S*", shown)) <= WORDS_MAX
 
 
-@pytest.mark.parametrize(("width", "height"), [(1366, 650), (390, 664)])
+@pytest.mark.parametrize(
+    ("width", "height"), [pytest.param(1366, 650, marks=pytest.mark.soak), (390, 664)]
+)
 def test_a_visitor_sees_why_prevents_the_outage_and_starts_a_challenge(visit, width, height):
     visitor = visit(width=width, height=height, panels="", bypass_csp=True).open_lab()
     page = visitor.page

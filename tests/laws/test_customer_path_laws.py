@@ -19,7 +19,7 @@ from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
 
 
-def bundled_scenarios() -> Iterator[tuple[str, str]]:
+def bundled_scenarios(has_archive: bool) -> Iterator[tuple[str, str]]:
     for name in catalogue.names():
         yield name, catalogue.content_of(name)
     yield "week", the_week().scenario
@@ -30,7 +30,7 @@ def bundled_scenarios() -> Iterator[tuple[str, str]]:
             case = load_case(alert.name, cause.name, SEED)
             yield f"{alert.name}/{cause.name}", build_scenario(case.files, case.lab)
     for name, current in all_lessons().items():
-        for lesson in editions(current):
+        for lesson in editions(current) if has_archive else [current]:
             structure = lesson.structure
             for setup in filter(None, (structure.lab, *(step.lab for step in structure.steps))):
                 yield name, build_scenario(lesson.files, setup)
@@ -50,8 +50,11 @@ def guests_of_control_plane(content: str) -> list[str]:
 
 
 @pytest.mark.slow
-def test_no_bundled_cluster_runs_a_proxy_a_name_server_or_an_app_on_its_control_plane() -> None:
-    names = {content: name for name, content in bundled_scenarios()}
+@pytest.mark.parametrize("has_archive", [False, pytest.param(True, marks=pytest.mark.soak)])
+def test_no_bundled_cluster_runs_a_proxy_a_name_server_or_an_app_on_its_control_plane(
+    has_archive: bool,
+) -> None:
+    names = {content: name for name, content in bundled_scenarios(has_archive)}
     guests = {
         name: found
         for content, name in names.items()

@@ -6,7 +6,6 @@ from tests.narration.record import check
 from tests.narration.visits import (
     NO_RETRIES,
     SLOW_PROXIES,
-    STARTS,
     TWO_ZONES,
     overlapping_visit,
     parse_visit,
@@ -117,8 +116,8 @@ def test_the_caption_says_where_a_zone_s_outage_leaves_the_pods(capfd):
     assert "in zone b" not in protected
 
 
-def test_a_random_visit_to_each_small_starting_point_breaks_no_law():
-    assert check(map(random_visit, range(len(set(STARTS)) - 1))) == 0
+def test_random_visits_break_no_law():
+    assert check(map(random_visit, range(2))) == 0
 
 
 def test_overlapping_failures_in_each_shop_break_no_law():
@@ -129,6 +128,7 @@ def test_weak_and_protected_apps_break_no_law():
     assert check(map(weakness_visit, range(1))) == 0
 
 
+@pytest.mark.soak
 def test_losing_a_zone_or_an_app_of_the_large_cluster_breaks_no_law():
     scripts = ("power-off zone/c; watch 60", "kubectl scale deploy/web --replicas=0; watch 4")
     assert check(parse_visit(f"large: {each}") for each in scripts) == 0
@@ -136,7 +136,7 @@ def test_losing_a_zone_or_an_app_of_the_large_cluster_breaks_no_law():
 
 @pytest.mark.soak
 def test_many_random_visits_break_no_law():
-    assert check(map(random_visit, range(1, 121))) == 0
+    assert check(map(random_visit, range(2, 121))) == 0
 
 
 @pytest.mark.soak

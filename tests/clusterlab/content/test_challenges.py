@@ -11,7 +11,6 @@ from clusterlab.content.control_proof import ControlCheck
 from clusterlab.content.lessons import hands_on, registry
 from clusterlab.content.problems import InvalidContent
 from clusterlab.content.prove import folders_of, prove
-from clusterlab.content.tasks.loader import read_definition
 from clusterlab.content.tasks.proof import seeds_for_cases
 from tests.support.server.lesson_copies import change
 
@@ -22,14 +21,10 @@ LESSONS = registry.course_lessons()
 
 
 def challenge_cases():
-    """Yield a variant for each case of each challenge. More seeds of a challenge without cases are for the soak."""
+    """Yield a variant for each case of each challenge. All but a challenge's first are for the soak."""
     for name, lesson in LESSONS.items():
-        folder = challenge_folder(lesson)
-        has_cases = len(read_definition(folder)[1].cases) > 1
-        for number, seed in enumerate(seeds_for_cases(folder)):
-            yield pytest.param(
-                name, seed, marks=() if has_cases or not number else pytest.mark.soak
-            )
+        for number, seed in enumerate(seeds_for_cases(challenge_folder(lesson))):
+            yield pytest.param(name, seed, marks=pytest.mark.soak if number else ())
 
 
 @pytest.mark.parametrize(("name", "seed"), list(challenge_cases()))

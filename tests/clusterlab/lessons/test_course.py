@@ -24,6 +24,9 @@ from tools.machine import find_chromium, headless_shell
 
 pytestmark = [pytest.mark.slow, pytest.mark.spread, pytest.mark.django_db(transaction=True)]
 
+DRAWN_STRIDE = 5
+"""Drawing all of a lesson's screens takes as long as playing it."""
+
 
 @pytest.fixture(scope="module")
 def player() -> Iterator[ScreenChecker | None]:
@@ -41,11 +44,14 @@ def coach() -> Iterator[Call]:
 
 
 def lesson_cases():
-    """The lessons take turns with the layouts, and the soak draws each lesson in the other three."""
+    """Every lesson is played, and its pictures are checked. A sample is drawn whole, in one layout.
+
+    The soak draws each lesson in all the other layouts.
+    """
     for number, folder in enumerate(course_folders()):
-        others = LAYOUTS.copy()
-        layout = others.pop(number % len(LAYOUTS))
-        yield pytest.param(folder, [layout], id="-".join((folder.name, *layout)))
+        layouts = [] if number % DRAWN_STRIDE else [LAYOUTS[number % len(LAYOUTS)]]
+        others = [each for each in LAYOUTS if each not in layouts]
+        yield pytest.param(folder, layouts, id=folder.name)
         yield pytest.param(folder, others, id=f"{folder.name}-others", marks=pytest.mark.soak)
 
 

@@ -57,11 +57,17 @@ def test_a_bundled_task_is_complete(folder):
         }
 
 
-@each_task
-def test_a_task_grades_its_solutions_as_stated(folder, monkeypatch):
+def task_cases():
+    """Yield each task's first variant. If a task has several cases, the soak proves them all."""
+    for folder in FOLDERS:
+        yield pytest.param(folder, 1, id=folder.name)
+        if len(read_definition(folder)[1].cases) > 1:
+            yield pytest.param(folder, 0, id=f"{folder.name}-cases", marks=pytest.mark.soak)
+
+
+@pytest.mark.parametrize(("folder", "seeds"), list(task_cases()))
+def test_a_task_grades_its_solutions_as_stated(folder, seeds, monkeypatch):
     check_causes_in_proofs(monkeypatch)
-    # This proves each case with one set of variables. Only `make soak` tries their other values.
-    seeds = 0 if len(read_definition(folder)[1].cases) > 1 else 1
 
     assert proof.prove_task(folder, lambda line: None, seeds, tries_harms=False) == []
 

@@ -148,7 +148,13 @@ def other_dice(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(lab_cache, "cache_key", lambda genesis: f"other dice {name_of(genesis)}")
 
 
-@pytest.mark.parametrize(("sample", "name"), LABS)
+@pytest.mark.parametrize(
+    ("sample", "name"),
+    [
+        pytest.param(*each.values, id=each.id, marks=pytest.mark.soak if number % 3 else ())
+        for number, each in enumerate(LABS)
+    ],
+)
 def test_the_past_is_what_the_earlier_release_showed_of_it(
     sample: Sample, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
