@@ -169,7 +169,8 @@ def many_apps() -> str:
 
 
 @pytest.mark.parametrize(
-    ("lang", "scheme", "screen"), [("ko", "dark", PHONE), ("en", "light", {"width": 1100})]
+    ("lang", "scheme", "screen"),
+    [("ko", "dark", PHONE), pytest.param("en", "light", {"width": 1100}, marks=pytest.mark.soak)],
 )
 def test_sixty_workloads_with_long_names_fit_and_can_be_searched(
     visit: Visit, lang: str, scheme: str, screen: dict

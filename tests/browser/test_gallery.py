@@ -84,7 +84,9 @@ def test_the_check_notices_style_variables_without_a_value(open_gallery: OpenGal
 
 
 @pytest.mark.parametrize("turn", soak_after(1, range(len(STAGES))))
-@pytest.mark.parametrize(("language", "theme"), [("en", "light"), ("ko", "dark")])
+@pytest.mark.parametrize(
+    ("language", "theme"), [pytest.param("en", "light", marks=pytest.mark.soak), ("ko", "dark")]
+)
 def test_the_stage_draws_every_hard_case_without_overlaps_or_cut_off_text(
     open_gallery: OpenGallery, language: str, theme: str, turn: int
 ) -> None:

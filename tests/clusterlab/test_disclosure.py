@@ -153,10 +153,11 @@ def test_the_table_has_every_kind() -> None:
 @pytest.mark.parametrize(
     ("kind", "entrance", "protection"),
     [
-        (kind, entrance, protection)
+        # A kind's entrances take turns with the protections, and the soak tries the other pairs.
+        pytest.param(kind, entrance, protection, marks=pytest.mark.soak if turn % 3 else ())
         for kind, entrances in ENTRANCES.items()
-        for entrance in entrances
-        for protection in PROTECTIONS[: 2 if kind == "day" else None]
+        for first, entrance in enumerate(entrances)
+        for turn, protection in enumerate(PROTECTIONS[: 2 if kind == "day" else None], first)
         if not (protection == "visitor" and entrance in ASSIGNED)
     ],
 )

@@ -17,9 +17,12 @@ from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
+from tests.support.cases import soak_after
+
+SHARES = 8
 
 
-def bundled_scenarios(has_archive: bool) -> Iterator[tuple[str, str]]:
+def bundled_scenarios() -> Iterator[tuple[str, str]]:
     for name in catalogue.names():
         yield name, catalogue.content_of(name)
     yield "week", the_week().scenario
@@ -30,7 +33,7 @@ def bundled_scenarios(has_archive: bool) -> Iterator[tuple[str, str]]:
             case = load_case(alert.name, cause.name, SEED)
             yield f"{alert.name}/{cause.name}", build_scenario(case.files, case.lab)
     for name, current in all_lessons().items():
-        for lesson in editions(current) if has_archive else [current]:
+        for lesson in editions(current):
             structure = lesson.structure
             for setup in filter(None, (structure.lab, *(step.lab for step in structure.steps))):
                 yield name, build_scenario(lesson.files, setup)
@@ -50,14 +53,14 @@ def guests_of_control_plane(content: str) -> list[str]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("has_archive", [False, pytest.param(True, marks=pytest.mark.soak)])
+@pytest.mark.parametrize("share", soak_after(1, range(SHARES)))
 def test_no_bundled_cluster_runs_a_proxy_a_name_server_or_an_app_on_its_control_plane(
-    has_archive: bool,
+    share: int,
 ) -> None:
-    names = {content: name for name, content in bundled_scenarios(has_archive)}
+    names = {content: name for name, content in bundled_scenarios()}
     guests = {
         name: found
-        for content, name in names.items()
+        for content, name in list(names.items())[share::SHARES]
         # A settled scenario puts every Deployment's pods on workers, and takes long to create.
         if not scenario_yaml.load(content).get("settled")
         and (found := guests_of_control_plane(content))

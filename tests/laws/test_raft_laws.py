@@ -16,6 +16,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from simulation.kube.etcd.state import RaftGroupState
+from tests.support.cases import soak_after
 from tests.support.engine.raft_judge import Judge
 from tests.support.engine.raft_worlds import SmallWorld, assert_agree
 
@@ -118,7 +119,7 @@ def test_silent_and_ticked_groups_agree(shape: dict[str, Any], steps: list[Step]
     ids=["one deaf", "both deaf", "one mute", "both mute"],
 )
 # In the last three the first follower has drawn the shortest timer there is.
-@pytest.mark.parametrize("seed", [0, 1, 2, 6, 52, 70])
+@pytest.mark.parametrize("seed", [*soak_after(0, [0, 1, 2]), 6, 52, 70])
 def test_silence_handles_timers_that_are_about_to_expire(seed: int, ways: list[tuple[str, str]]):
     for healed_after in range(700, 2_100, 19):
         fast, slow = SmallWorld(seed=seed), SmallWorld(seed=seed, ticked=True)

@@ -21,10 +21,10 @@ LESSONS = registry.course_lessons()
 
 
 def challenge_cases():
-    """Yield a variant for each case of each challenge. All but a challenge's first are for the soak."""
-    for name, lesson in LESSONS.items():
+    """Yield a variant for each case of each challenge. Most are for the soak, since test_course.py passes every challenge."""
+    for place, (name, lesson) in enumerate(LESSONS.items()):
         for number, seed in enumerate(seeds_for_cases(challenge_folder(lesson))):
-            yield pytest.param(name, seed, marks=pytest.mark.soak if number else ())
+            yield pytest.param(name, seed, marks=pytest.mark.soak if number or place % 4 else ())
 
 
 @pytest.mark.parametrize(("name", "seed"), list(challenge_cases()))

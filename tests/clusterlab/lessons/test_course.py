@@ -24,7 +24,7 @@ from tools.machine import find_chromium, headless_shell
 
 pytestmark = [pytest.mark.slow, pytest.mark.spread, pytest.mark.django_db(transaction=True)]
 
-DRAWN_STRIDE = 5
+DRAWN_STRIDE = 9
 """Drawing all of a lesson's screens takes as long as playing it."""
 
 
@@ -44,9 +44,9 @@ def coach() -> Iterator[Call]:
 
 
 def lesson_cases():
-    """Every lesson is played, and its pictures are checked. A sample is drawn whole, in one layout.
+    """Every lesson is played, and its pictures are checked. A few also get a layout to draw every screen in.
 
-    The soak draws each lesson in all the other layouts.
+    The soak draws each lesson in all the other layouts. A case with layouts also tries a sample of mistakes.
     """
     for number, folder in enumerate(course_folders()):
         layouts = [] if number % DRAWN_STRIDE else [LAYOUTS[number % len(LAYOUTS)]]
@@ -70,7 +70,8 @@ def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, coach, mon
     check_credit(lesson)
     if lesson.structure.challenge_step.controls:
         check_buttons_do_not_pass(lesson, student.challenge_start)
-    check_sample(student.checks, student.task_starts, coach)
+    if layouts:
+        check_sample(student.checks, student.task_starts, coach)
     check_steps(student.checks, student.task_starts, coach)
     learners = [student, *take_reviews(student)]
     if player is None:

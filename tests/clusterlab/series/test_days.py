@@ -163,8 +163,8 @@ def test_simultaneous_starts_make_one_attempt(client, monkeypatch):
     ("name", "piece", "apps", "stop"),
     [
         ("saturday", "replicas", ["web"], 3),
-        ("monday", "autoscaler", ["web"], 90),
-        ("friday", "priority", ["report"], -10),
+        pytest.param("monday", "autoscaler", ["web"], 90, marks=pytest.mark.soak),
+        pytest.param("friday", "priority", ["report"], -10, marks=pytest.mark.soak),
     ],
 )
 def test_a_preview_equals_the_same_trial_in_the_full_test(name, piece, apps, stop):

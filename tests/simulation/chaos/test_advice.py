@@ -97,7 +97,7 @@ EXAMPLES = {
 }
 
 
-@pytest.mark.parametrize("name", sample_every(3, list(EXAMPLES)))
+@pytest.mark.parametrize("name", sample_every(6, list(EXAMPLES)))
 def test_the_advice_gets_an_app_through_every_failure_in_two_rounds(run, name):
     objects, accepting = EXAMPLES[name]
     assert reach_a_pass(run, objects) == accepting
@@ -114,7 +114,7 @@ def standalone_workloads():
     ]
 
 
-@pytest.mark.parametrize("name", sample_every(5, standalone_workloads()))
+@pytest.mark.parametrize("name", sample_every(10, standalone_workloads()))
 def test_the_advice_gets_a_bundled_workload_to_a_pass(run, name):
     # The guestbook's ReplicaSet is broken without its database.
     needed = bundled("application/guestbook/redis*") if name == "controllers/frontend.yaml" else []

@@ -11,6 +11,7 @@ from simulation.scenarios.runner import Runner
 from simulation.terminal.steps import summarize_effects
 from simulation.trace.diagram import COMPONENTS, trace_action
 from simulation.trace.replay import JournalItem, Replay
+from tests.support.cases import soak_after
 from tests.support.engine.snapshots import lab
 
 pytestmark = pytest.mark.slow
@@ -66,7 +67,7 @@ def ancestors(effects, entry):
     return found.values()
 
 
-@pytest.mark.parametrize("seed", range(SEEDS))
+@pytest.mark.parametrize("seed", soak_after(len(ACTIONS), range(SEEDS)))
 def test_causes_come_first_and_rows_are_true(seed):
     start, command, without = roll_action(seed)
     world = start.thaw().world

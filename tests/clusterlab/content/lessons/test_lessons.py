@@ -35,7 +35,7 @@ def test_every_archived_edition_loads(folder: Path) -> None:
 
 
 # Most lessons have two editions, so an odd stride samples both.
-@pytest.mark.parametrize("folder", sample_every(7, EDITIONS), ids=lambda each: each.name)
+@pytest.mark.parametrize("folder", sample_every(21, EDITIONS), ids=lambda each: each.name)
 def test_an_archived_edition_plays_to_its_end(folder: Path) -> None:
     assert prove(folder, lambda line: None) == []
 

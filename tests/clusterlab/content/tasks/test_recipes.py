@@ -37,11 +37,11 @@ BLIND_RECIPES = {
 
 
 def each_case(folders: list[Path]) -> Iterator[object]:
-    """Yield a new seed for each case of these tasks. Only the soak tries more than the first."""
-    for folder in folders:
+    """Yield a new seed for each case of these tasks. Only the soak tries more than every third task's first."""
+    for place, folder in enumerate(folders):
         seeds = [each for each in proof.seeds_for_cases(folder) if each in NEW_SEEDS]
         for n, seed in enumerate(seeds or proof.seeds_for_cases(folder)):
-            marks = pytest.mark.soak if n else ()
+            marks = pytest.mark.soak if n or place % 3 else ()
             yield pytest.param(folder, seed, id=f"{folder.name}-{n}", marks=marks)
 
 

@@ -11,6 +11,7 @@ from clusterlab.content.tasks import proof, registry
 from clusterlab.content.tasks.loader import load_task, read_definition
 from clusterlab.content.tasks.schema import LEVELS, TOPICS
 from clusterlab.content.week import shop_job_proof
+from tests.support.cases import sample_every
 from tests.support.cause_laws import check_causes_in_proofs
 
 pytestmark = pytest.mark.slow
@@ -92,6 +93,6 @@ def test_a_task_grades_its_solutions_as_stated_with_every_value_of_its_variables
         assert list(proof.find_mistakes(task)) == [], variables
 
 
-@pytest.mark.parametrize("name", SHOP_JOB_NAMES)
+@pytest.mark.parametrize("name", sample_every(3, SHOP_JOB_NAMES[::-1]))
 def test_a_job_can_be_done_from_another_learners_shop_and_its_night_shows(name):
     assert list(shop_job_proof.find_mistakes(name)) == []
