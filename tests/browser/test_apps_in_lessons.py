@@ -16,7 +16,11 @@ SMALLEST_TEXT_PX = """apps => Math.min(...[...apps.querySelectorAll("*")]
   .map((each) => parseFloat(getComputedStyle(each).fontSize) * (each.getScreenCTM?.().a ?? 1)))"""
 
 
-@pytest.mark.parametrize("screen", [{"beats": True}, PHONE], ids=["desktop", "phone"])
+@pytest.mark.parametrize(
+    "screen",
+    [{"beats": True}, pytest.param(PHONE, marks=pytest.mark.soak)],
+    ids=["desktop", "phone"],
+)
 def test_a_lesson_step_shows_a_deployment_with_a_working_control(
     visit: Visit, screen: dict
 ) -> None:

@@ -17,6 +17,7 @@ from clusterlab.content.texts import to_plain_text
 from clusterlab.lessons.models import Run
 from clusterlab.runtime.messaging.mailbox import Message, post
 from clusterlab.runtime.models import Lab
+from tests.support.cases import sample_every
 from tests.support.server.classroom import QUICK_LESSONS, Hall, an_instructor, taught
 from tests.support.server.fake_clock import FakeClock
 from tests.support.server.running import ROOT
@@ -120,7 +121,7 @@ def test_the_ready_class_can_be_taught_to_its_end_and_the_lab_decides_every_ques
 @pytest.mark.parametrize(
     "name",
     [
-        *QUICK_LESSONS,
+        *sample_every(2, QUICK_LESSONS),
         *(
             pytest.param(name, marks=pytest.mark.soak)
             for name in all_lessons()

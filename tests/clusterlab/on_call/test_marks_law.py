@@ -18,12 +18,13 @@ from simulation.kernel.units import MINUTE
 from simulation.lab.lab import END_OF_TIME
 from simulation.scenarios.runner import Runner, Snapshot
 from simulation.trace.history import History, Playback
+from tests.support.cases import soak_after
 from tests.support.server.on_call import Responder, link_to
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 CAUSES = [(alert.name, each.name) for alert in list_alerts() for each in alert.causes]
 READS = re.compile(r"kubectl (get|describe|logs|top|auth|rollout history) ")
-SEEDS = [1, 2, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(3, 31))]
+SEEDS = soak_after(1, range(1, 31))
 UNDO, REPAIR = "undo", "repair"
 MANIFESTS = [
     "{apiVersion: v1, kind: ConfigMap, metadata: {name: notes}}",
