@@ -293,6 +293,8 @@ def test_a_manifest_is_checked_in_the_library_and_opens_in_the_console(
     room.more("Open a manifest")
     room.press(name)
     expect(editor).to_contain_text("nginx")
+    for covered in ("#shared-lab > #picture", "body > .top"):
+        expect(page.locator(covered)).to_have_css("display", "none")
 
 
 def test_a_student_returns_on_another_device_and_gets_a_hint(visit: Visit, site: Site) -> None:

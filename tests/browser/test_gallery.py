@@ -210,6 +210,7 @@ def test_the_gallery_records_a_lesson_and_the_picture_that_it_reviews(
     review = next(each for each in all_lessons()[lesson].positions() if each.endswith("/recall"))
     show(page, lesson, review)
     expect(page.locator(".review-stage")).to_contain_text("server-")
+    expect(page.locator("#place > *").first).to_have_css("visibility", "hidden")
 
 
 def positions_of(page: Page, lesson: str) -> list[str]:
