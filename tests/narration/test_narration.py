@@ -128,7 +128,6 @@ def test_weak_and_protected_apps_break_no_law():
     assert check(map(weakness_visit, range(1))) == 0
 
 
-@pytest.mark.soak
 def test_losing_a_zone_or_an_app_of_the_large_cluster_breaks_no_law():
     scripts = ("power-off zone/c; watch 60", "kubectl scale deploy/web --replicas=0; watch 4")
     assert check(parse_visit(f"large: {each}") for each in scripts) == 0

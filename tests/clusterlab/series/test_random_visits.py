@@ -129,8 +129,7 @@ def solve_job(page: Candidate) -> str:
     )
 
 
-@pytest.mark.parametrize("seed", range(3))
-@pytest.mark.soak
+@pytest.mark.parametrize("seed", SEEDS)
 def test_no_visit_loses_a_passing_line_or_closes_the_next_job(client, settings, seed):
     settings.LABS_PER_HOUR, dice = 1000, random.Random(seed)
     tabs, won_words, furthest = {}, set(), -1
