@@ -42,6 +42,20 @@ def test_two_presses_both_count_and_a_double_click_continues_once(visit):
     expect(learner.column).to_have_attribute("data-at", "limit/after")
 
 
+def test_a_guess_before_the_lab_has_loaded_hands_the_focus_to_the_main_button(visit):
+    visitor, sockets = visit(), []
+    page = visitor.page
+    page.route_web_socket("**/ws/lab/**", lambda socket: sockets.append(socket))
+    page.goto(visitor.submit("/week/start", day="saturday"))
+    visitor.wait_until(lambda: bool(sockets), lambda: "the page opened no socket")
+
+    page.locator("#morning").get_by_role("button", name="Nothing").press("Enter")
+    expect(page.locator("#morning")).to_have_count(0)
+    sockets[-1].connect_to_server()
+
+    expect(page.locator("#controls [data-main]")).to_be_focused()
+
+
 def test_the_first_drag_after_a_failed_test_moves_the_node(visit):
     visitor = visit()
     page = visitor.page

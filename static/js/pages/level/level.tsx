@@ -9,7 +9,7 @@ import type { Turn } from "../../core/input-queue.ts";
 import { describePlace } from "../../core/queue-place.ts";
 import { sendAndWait } from "../../core/requests.ts";
 import { phone } from "../../core/screen.ts";
-import { tracked } from "../../core/signals.ts";
+import { tracked, until } from "../../core/signals.ts";
 import { Button } from "../../ui/button.tsx";
 import { say } from "../../ui/notice.ts";
 import type { CaptionAction } from "../../views/stage/view.ts";
@@ -326,8 +326,8 @@ export class Level implements Narrator {
 
   #open(guess: string | null = null, request = this.#openingRequest): void {
     [this.#phase, this.#guess] = ["opening", guess];
-    // The page's first draw may be still to come.
-    queueMicrotask(() => {
+    // The button is only drawn once the lab has loaded.
+    until(() => this.session.lab.store.loaded).then(() => {
       flush();
       if (this.data.day) document.querySelector<HTMLElement>("#controls [data-main]")?.focus();
     });
