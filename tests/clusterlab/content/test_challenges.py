@@ -24,7 +24,7 @@ def challenge_cases():
     """Yield a variant for each case of each challenge. Most are for the soak, since test_course.py passes every challenge."""
     for place, (name, lesson) in enumerate(LESSONS.items()):
         for number, seed in enumerate(seeds_for_cases(challenge_folder(lesson))):
-            yield pytest.param(name, seed, marks=pytest.mark.soak if number or place % 4 else ())
+            yield pytest.param(name, seed, marks=pytest.mark.soak if number or place % 9 else ())
 
 
 @pytest.mark.parametrize(("name", "seed"), list(challenge_cases()))

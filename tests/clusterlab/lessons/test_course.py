@@ -46,7 +46,8 @@ def coach() -> Iterator[Call]:
 def lesson_cases():
     """Every lesson is played, and its pictures are checked. A few also get a layout to draw every screen in.
 
-    The soak draws each lesson in all the other layouts. A case with layouts also tries a sample of mistakes.
+    The soak draws each lesson in all the other layouts. A case with layouts also leaves the main path: it tries
+    the other solutions, the near misses, a sample of mistakes and the challenge's buttons.
     """
     for number, folder in enumerate(course_folders()):
         layouts = [] if number % DRAWN_STRIDE else [LAYOUTS[number % len(LAYOUTS)]]
@@ -60,7 +61,7 @@ def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, coach, mon
     monkeypatch.setattr(challenge, "new_seed", lambda: SAMPLE_SEED)
     lesson = course_lessons()[load_folder(folder, try_labs=False).name]
     assert [*lint.lint_lesson(lesson), *hands_on.find_problems(lesson)] == []
-    student = ModelStudent(lesson)
+    student = ModelStudent(lesson, tries_alternatives=bool(layouts))
     student.client.cookies = enroll(new_course())[1].cookies
 
     student.take_lesson()
@@ -68,7 +69,7 @@ def test_a_new_visitor_can_finish_the_lesson(folder, layouts, player, coach, mon
     assert student.problems == []
     check_every_phase_was_shown(student)
     check_credit(lesson)
-    if lesson.structure.challenge_step.controls:
+    if layouts and lesson.structure.challenge_step.controls:
         check_buttons_do_not_pass(lesson, student.challenge_start)
     if layouts:
         check_sample(student.checks, student.task_starts, coach)

@@ -70,8 +70,9 @@ class RecordingLearner(Learner):
 class ModelStudent(RecordingLearner):
     """Gets every prediction wrong, so that later lessons have something to review."""
 
-    def __init__(self, lesson: Lesson) -> None:
+    def __init__(self, lesson: Lesson, tries_alternatives: bool) -> None:
         super().__init__(lesson)
+        self.tries_alternatives = tries_alternatives
         self.checks = LessonChecks(lesson, DEFAULT_SEED)
         self.pictures, self.controls = PictureCheck(lesson), ControlCheck(lesson)
         self.recorder = FrameRecorder(lesson)
@@ -161,7 +162,8 @@ class ModelStudent(RecordingLearner):
         task = step.do
         start = self.task_starts[step.id] = self._copy_runner()
         if task.goal:
-            self.checks.check_alternatives(start, step)
+            if self.tries_alternatives:
+                self.checks.check_alternatives(start, step)
             lines = scenes.solution_lines(task)
         else:
             self.checks.check_output(start.fork(), step)

@@ -3,6 +3,7 @@
 from collections import Counter
 
 import pytest
+from msgspec.structs import replace
 
 from clusterlab.authoring.checker import cover_variables
 from clusterlab.content.lessons import registry as lessons
@@ -17,6 +18,8 @@ from tests.support.cause_laws import check_causes_in_proofs
 pytestmark = pytest.mark.slow
 
 FOLDERS = registry.task_folders(registry.TASKS_DIR)
+PROVED = FOLDERS[::6]
+"""These also get their other solutions and partial solutions graded outside the soak."""
 HARM_SAMPLES = ("deploy-an-app",)
 each_task = pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
 
@@ -58,12 +61,23 @@ def test_a_bundled_task_is_complete(folder):
         }
 
 
+@pytest.mark.parametrize("folder", sorted({*FOLDERS} - {*PROVED}), ids=lambda folder: folder.name)
+def test_a_tasks_solution_earns_its_points_and_an_untouched_lab_earns_none(folder, monkeypatch):
+    check_causes_in_proofs(monkeypatch)
+    task = load_task(folder, 1)
+    # A budget's best cost may come from any solution.
+    also = task.definition.also if task.definition.survival else []
+    task = replace(task, definition=replace(task.definition, also=also, partial={}))
+
+    assert list(proof.find_mistakes(task)) == []
+
+
 def task_cases():
-    """Yield each task's first variant. If a task has several cases, the soak proves them all."""
+    """Yield a sample of first variants. The soak proves every case of every task."""
     for folder in FOLDERS:
-        yield pytest.param(folder, 1, id=folder.name)
-        if len(read_definition(folder)[1].cases) > 1:
-            yield pytest.param(folder, 0, id=f"{folder.name}-cases", marks=pytest.mark.soak)
+        if folder in PROVED:
+            yield pytest.param(folder, 1, id=folder.name)
+        yield pytest.param(folder, 0, id=f"{folder.name}-cases", marks=pytest.mark.soak)
 
 
 @pytest.mark.parametrize(("folder", "seeds"), list(task_cases()))
