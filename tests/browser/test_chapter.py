@@ -23,7 +23,10 @@ def press(console: Page, label: str) -> None:
     console.locator("#next").click()
 
 
-def test_a_phone_follows_three_scenes_through_reloads_and_keeps_its_votes(visit: Visit) -> None:
+@pytest.mark.parametrize("count", [2, pytest.param(3, marks=pytest.mark.soak)])
+def test_a_phone_follows_scenes_through_reloads_and_keeps_its_votes(
+    visit: Visit, count: int
+) -> None:
     instructor, student = visit(), visit(**PHONE)
     console, phone = instructor.page, student.page
     instructor.submit_sign_in()
@@ -38,7 +41,7 @@ def test_a_phone_follows_three_scenes_through_reloads_and_keeps_its_votes(visit:
     opened.value.close()
     phone.goto(student.submit(f"/join/{code}", name="gold tern"))
 
-    for title, kind, choice in SCENES:
+    for title, kind, choice in SCENES[:count]:
         console.locator("#go-to").click()
         console.locator("#dialog").get_by_role("button", name=title).click()
         expect(phone.get_by_role("heading", name=title, exact=True)).to_be_visible()
@@ -58,4 +61,4 @@ def test_a_phone_follows_three_scenes_through_reloads_and_keeps_its_votes(visit:
 
     results = console.request.get(console.url.replace("/console", "/results.csv")).text()
     [row] = csv.DictReader(io.StringIO(results.lstrip("\ufeff")))
-    assert (row["questions answered"], row["correct answers"]) == ("3", "3"), row
+    assert (row["questions answered"], row["correct answers"]) == (str(count),) * 2, row

@@ -253,15 +253,18 @@ def test_a_recorded_lesson_is_announced_step_by_step_without_a_flood(
 
 
 @pytest.mark.parametrize(
-    ("lesson", "language"),
-    [pytest.param("a-node-dies", "ko", marks=pytest.mark.soak), ("you-only-say-how-many", "en")],
+    ("lesson", "language", "stride"),
+    [
+        pytest.param("a-node-dies", "ko", 1, marks=pytest.mark.soak),
+        ("you-only-say-how-many", "en", 3),
+    ],
 )
 def test_a_recorded_lesson_can_be_used_in_a_zoomed_window(
-    open_gallery: OpenGallery, lesson: str, language: str
+    open_gallery: OpenGallery, lesson: str, language: str, stride: int
 ) -> None:
     page = open_gallery("laptop", language)
     problems, sizes = {}, list(ZOOMED)
-    for position in positions_of(page, lesson):
+    for position in positions_of(page, lesson)[::stride]:
         show(page, lesson, position)
         problems[position] = zoom_problems(page, sizes)
         # The next screen starts in the window that this one ended in, which saves a layout.

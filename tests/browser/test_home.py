@@ -29,7 +29,7 @@ def start_first_lesson(visitor: Visitor) -> Visitor:
     ("lang", "scheme", "width"),
     [
         ("ko", "dark", 390),
-        ("en", "light", 1280),
+        pytest.param("en", "light", 1280, marks=pytest.mark.soak),
         pytest.param("ko", "dark", 1280, marks=pytest.mark.soak),
         pytest.param("en", "light", 390, marks=pytest.mark.soak),
     ],

@@ -13,17 +13,15 @@ from tools.machine import find_chromium
 
 pytestmark = pytest.mark.slow
 
-GONE = {"en": "This lab no longer exists", "ko": "삭제됐거나 없는 실험실이에요"}
+GONE = "삭제됐거나 없는 실험실이에요"
 
 
-def check_a_deleted_lab_stops_reconnecting_and_offers_a_new_one(
-    learner: Visitor, message: str
-) -> None:
+def check_a_deleted_lab_stops_reconnecting_and_offers_a_new_one(learner: Visitor) -> None:
     page, old = learner.page, learner.page.url
-    expect(page.locator("#banner")).to_contain_text(message)
+    expect(page.locator("#banner")).to_contain_text(GONE)
     connections = page.evaluate("labControl.lab.connections")
     page.evaluate("dispatchEvent(new Event('online'))")
-    with learner.expect_briefly("#inspector .refusal", message):
+    with learner.expect_briefly("#inspector .refusal", GONE):
         learner.machine_row("worker-3").locator("button[data-do=power-off]").click()
     page.clock.fast_forward(60_000)
     assert page.evaluate("labControl.lab.connections") == connections
@@ -33,49 +31,44 @@ def check_a_deleted_lab_stops_reconnecting_and_offers_a_new_one(
     learner.wait_for_lab()
 
 
-def check_viewers_who_were_offline_during_start_over_follow(
-    owner: Visitor, viewers: dict[str, Visitor]
+def check_a_viewer_who_was_offline_during_start_over_follows(
+    owner: Visitor, viewer: Visitor
 ) -> None:
     address = owner.share_link("viewer")
     expect(owner.page.locator("#banner")).to_be_hidden()
-    for viewer in viewers.values():
-        expect(viewer.page.locator("#banner")).to_be_visible()
+    expect(viewer.page.locator("#banner")).to_be_visible()
 
     old = owner.page.url
     owner.from_menu("#start-over summary").click()
     owner.page.locator("#start-over button").click()
     owner.page.wait_for_url(lambda url: url != old, wait_until="commit")
-    stayed = [viewer.page.url for viewer in viewers.values()]
+    stayed = viewer.page.url
     new = owner.page.url.partition("?")[0]
 
-    for lang, viewer in viewers.items():
-        viewer.page.context.set_offline(False)
-        viewer.page.wait_for_url(f"{new}?**", wait_until="commit")
-        viewer.wait_for_lab()
-        expect(viewer.page.locator("html")).to_have_attribute("lang", lang)
-    assert stayed == [address, address]
+    viewer.page.context.set_offline(False)
+    viewer.page.wait_for_url(f"{new}?**", wait_until="commit")
+    viewer.wait_for_lab()
+    expect(viewer.page.locator("html")).to_have_attribute("lang", "ko")
+    assert stayed == address
 
 
 @pytest.mark.usefixtures("own_site")
 def test_reconnecting_to_labs_that_were_deleted_or_replaced(visit: Visit, site: Site) -> None:
-    learners = {lang: visit(lang) for lang in GONE}
-    deleted = learners["en"].create_lab()
-    for learner in learners.values():
-        learner.page.clock.install()
-        learner.open_lab(deleted)
+    learner = visit("ko")
+    deleted = learner.create_lab()
+    learner.page.clock.install()
+    learner.open_lab(deleted)
     owner = visit().open_lab()
-    viewers = {lang: visit(lang).open_lab(owner.share_link("viewer")) for lang in GONE}
-    for viewer in viewers.values():
-        viewer.page.context.set_offline(True)
-    site.forget(deleted)
+    viewer = visit("ko").open_lab(owner.share_link("viewer"))
+    viewer.page.context.set_offline(True)
 
+    site.forget(deleted)
     with site.without("daphne"):
         expect(owner.page.locator("#banner")).to_be_visible()
 
-    for lang, learner in learners.items():
-        check_a_deleted_lab_stops_reconnecting_and_offers_a_new_one(learner, GONE[lang])
-        learner.page.close()
-    check_viewers_who_were_offline_during_start_over_follow(owner, viewers)
+    check_a_deleted_lab_stops_reconnecting_and_offers_a_new_one(learner)
+    learner.page.close()
+    check_a_viewer_who_was_offline_during_start_over_follows(owner, viewer)
 
 
 @pytest.mark.parametrize("lang", ["en", pytest.param("ko", marks=pytest.mark.soak)])

@@ -224,9 +224,11 @@ def test_sharing_a_lab(visit: Visit) -> None:
     check_starting_over_moves_everyone_to_the_new_lab(owner, viewer, visit())
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("own_site")
 @pytest.mark.running_labs
 def test_a_running_lab_keeps_running_when_a_process_is_killed(visit: Visit, site: Site) -> None:
+    """test_end_to_end.py kills the same processes, and other tests show how a page follows a takeover."""
     learner = visit()
     learner.open_lab(learner.create_lab(paused=""))
     for node, kill in (

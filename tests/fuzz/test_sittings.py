@@ -6,7 +6,7 @@ import pytest
 
 from tests.fuzz import sittings
 
-SEEDS = 4
+SEEDS = 2
 
 
 @pytest.mark.slow

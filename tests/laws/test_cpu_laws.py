@@ -19,6 +19,7 @@ from simulation.machines.cpu import Claim, fair_shares
 from simulation.scenarios.catalogue import content_of, with_overlay
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.runner import first_snapshot
+from tests.support.cases import soak_after
 from tests.support.engine.problem_cases import play
 
 pytestmark = pytest.mark.slow
@@ -119,7 +120,7 @@ def draw_apps(dice: Random) -> list[App]:
     return apps
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", soak_after(4, range(12)))
 def test_a_higher_limit_never_lowers_capacity_and_no_node_is_overdrawn(seed: int) -> None:
     dice = Random(seed)
     apps = draw_apps(dice)

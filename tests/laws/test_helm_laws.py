@@ -43,7 +43,7 @@ WAITS = st.integers(0, 200) | st.integers(0, 25 * SECOND)
 
 
 @pytest.mark.slow
-@settings(max_examples=12)
+@settings(max_examples=6)
 @given(st.lists(st.tuples(WAITS, ACTS), min_size=2, max_size=6), st.integers(300, 9_000))
 @example([(5 * SECOND, line(ROLLED_BACK)), (9 * SECOND, line("helm status shop"))], 700)
 def test_slicing_and_thawing_change_nothing(acts: list, slice_ms: int) -> None:

@@ -52,7 +52,7 @@ def play(chapters, choice=""):
                 yield frame[0], tables, chapter.shown_ms[number], chapter.messages.get(number)
 
 
-@pytest.mark.parametrize("seed", soak_after(3, range(12)))
+@pytest.mark.parametrize("seed", soak_after(1, range(12)))
 def test_steps_are_in_order_inside_their_chapters_and_change_no_other_frame(seed):
     dice = random.Random(seed)
     waits = ("", "wait 1s", "wait 20s", "wait 70s")

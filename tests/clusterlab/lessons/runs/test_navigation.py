@@ -12,13 +12,13 @@ from tests.support.server.random_walk import RandomWalk
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 LESSONS = [folder.name.split("-", 1)[-1] for folder in registry.course_folders()]
-IN_CI = ("who-repairs-it-at-night", "keep-data-in-a-volume")
+IN_CI = "keep-data-in-a-volume"
 WALKS = [
-    pytest.param(name, seed, marks=() if name in IN_CI and seed == 1 else pytest.mark.soak)
+    pytest.param(name, seed, marks=() if name == IN_CI and seed == 1 else pytest.mark.soak)
     for seed in (1, 2, 3)
     for name in LESSONS
 ]
-"""`make test-system` walks two lessons once. `make soak` covers the rest of three walks through each lesson."""
+"""`make test-system` walks one lesson once. `make soak` covers the rest of three walks through each lesson."""
 
 
 @pytest.mark.parametrize(("lesson", "seed"), WALKS)

@@ -151,7 +151,7 @@ def other_dice(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize(
     ("sample", "name"),
     [
-        pytest.param(*each.values, id=each.id, marks=pytest.mark.soak if number % 3 else ())
+        pytest.param(*each.values, id=each.id, marks=pytest.mark.soak if number % 6 else ())
         for number, each in enumerate(LABS)
     ],
 )

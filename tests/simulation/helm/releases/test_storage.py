@@ -89,13 +89,14 @@ LINES = (
 
 
 @pytest.mark.slow
-def test_commands_survive_a_release_with_odd_fields() -> None:
+@pytest.mark.parametrize("seeds", [range(12), pytest.param(range(12, 40), marks=pytest.mark.soak)])
+def test_commands_survive_a_release_with_odd_fields(seeds: range) -> None:
     installed = a_lab()
     typed(installed, "helm create demo; helm install demo ./demo --set replicaCount=0")
     checkpoint, readable = installed.freeze(compress=False), 0
     stored = release_json(decode_release(installed.world.store.get("Secret", f"default/{SECRET}")))
 
-    for seed in range(40):
+    for seed in seeds:
         random, record = Random(seed), json.loads(json.dumps(stored))
         part = random.choice(
             [record, record["info"], record["chart"], record["chart"]["metadata"], *record["hooks"]]
@@ -114,4 +115,4 @@ def test_commands_survive_a_release_with_odd_fields() -> None:
 
         assert "InternalError" not in text, (seed, text)
         readable += "REVISION: 1" in text
-    assert readable > 10
+    assert readable > len(seeds) / 4
