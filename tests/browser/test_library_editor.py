@@ -6,17 +6,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.browser.visitor import Visit
-from tests.support.server.running import Site
 
 pytestmark = pytest.mark.slow
-
-
-def sign_in(page: Page) -> None:
-    page.locator("[name=username]").fill("kim")
-    for field in page.locator("[type=password]").all():
-        field.fill("a long enough one")
-    page.locator("main .primary").click()
-    page.wait_for_url("**/teach")
 
 
 def append(page: Page, line: str) -> None:
@@ -30,14 +21,11 @@ def press(page: Page, name: str) -> None:
     page.get_by_role("button", name=name, exact=True).click()
 
 
-def test_text_survives_a_reload_a_second_tab_and_an_expired_session(
-    visit: Visit, site: Site
-) -> None:
+def test_text_survives_a_reload_a_second_tab_and_an_expired_session(visit: Visit) -> None:
     visitor = visit(bypass_csp=True)
     page = visitor.page
     page.on("dialog", lambda dialog: dialog.accept())
-    page.goto(f"{site.url}/teach")
-    sign_in(page)
+    visitor.sign_in_to_teach()
     page.get_by_role("link", name="My library").click()
     press(page, "+ New manifest")
     append(page, "# first")
@@ -59,8 +47,7 @@ def test_text_survives_a_reload_a_second_tab_and_an_expired_session(
     page.context.clear_cookies(name="sessionid")
     press(page, "Check")
     expect(page.locator("#notices")).to_contain_text("Your session has expired")
-    other.goto(f"{site.url}/teach")
-    sign_in(other)
+    visitor.submit_sign_in()
     page.route("**/check", lambda route: route.fulfill(status=202, json={"url": "/queued"}))
     page.route("**/queued", lambda route: route.fulfill(status=202, json={"place": 2}))
     press(page, "Check")
