@@ -1,4 +1,4 @@
-"""An unscripted demo from start to end, with an instructor, a projector and a student."""
+"""An unscripted demo from start to end, with an instructor, a projector and two students."""
 
 import json
 
@@ -124,8 +124,8 @@ def test_a_phone_folds_a_closed_question_and_is_dimmed_while_all_labs_are_paused
 def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(visit, site):
     room = Classroom(visit, site, what="demo:default")
     page, projector = room.page, room.project("en")
-    student = room.enter("Mina", "ko", width=390, height=844).page
-    screens = [projector, student]
+    students = [room.enter("Mina", "ko", width=390, height=844).page, room.enter("Sam", "en").page]
+    screens = [projector, *students]
     lab = ConsoleLab(page)
 
     lab.run("kubectl scale deployment web --replicas=7", until="web scaled")
@@ -163,10 +163,12 @@ def test_a_demo_reaches_every_screen_and_its_saved_sheet_gives_the_same_result(v
     room.press("Hand out")
     page.locator("[name=task]").fill(TASK)
     page.locator("#confirm").click()
-    student.wait_for_url("**/lab/**")
-    expect(student.locator("#class-bar")).to_contain_text(TASK)
-    expect(student.locator('[data-kind=Pod][data-key="default/hello"]').first).to_be_attached()
+    for student in students:
+        student.wait_for_url("**/lab/**")
+        expect(student.locator("#class-bar")).to_contain_text(TASK)
+        expect(student.locator('[data-kind=Pod][data-key="default/hello"]').first).to_be_attached()
     expect(projector.locator("#board-text")).to_contain_text(TASK)
+    assert students[0].url != students[1].url
     for screen in screens:
         screen.close()
 

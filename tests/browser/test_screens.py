@@ -9,7 +9,7 @@ from tests.support.browser.visitor import Visit, Visitor, replace_text
 
 pytestmark = pytest.mark.slow
 
-SIZES = [(360, 780), (1920, 1080), (1440, 900)]
+SIZES = [(360, 780), (390, 844), (1920, 1080), (1440, 900)]
 CROWD = [
     "kubectl create deployment a-rather-long-name --image=nginx:1.27 --replicas=0",
     "kubectl set resources deployment a-rather-long-name --requests=cpu=400m",
